@@ -191,7 +191,7 @@ impl StepCalls {
             _ => Calls::default(),
         };
         let description = story::describe_step(timeline.lab(), timeline.events(), Depth::Etcd);
-        let new_role = description.subject().new_role;
+        let new_role = description.subject.new_role;
         StepCalls { position: timeline.position(), calls, before, new_role }
     }
 

@@ -25,7 +25,7 @@ use proposal::Outcome;
 use raft_core::calls::Value;
 use raft_core::{EntryId, NodeId};
 use std::sync::Arc;
-use story::StepDescription;
+use story::Report;
 use story::follow::Followed;
 use timeline::{SEARCH_LIMIT, Timeline};
 
@@ -171,7 +171,7 @@ impl Journey {
     }
 
     /// Says what happens at a stop. `step` is the one that leads to its position.
-    pub fn explain(&self, stop: &Stop, step: story::why::Step) -> Option<StepDescription> {
+    pub fn explain(&self, stop: &Stop, step: story::why::Step) -> Option<Report> {
         let followed = Followed { entry: self.entry, command: &self.command };
         step.explain_happening(stop.node, followed, &stop.happening)
     }

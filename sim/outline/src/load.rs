@@ -100,7 +100,7 @@ impl Tally {
 
 /// Tells that the steady writes have just started or stopped.
 pub fn switch_text(run: &Timeline, locale: Locale) -> Option<String> {
-    run.last_input().filter(Input::is_load)?;
+    run.last_input().filter(|it| it.is_load())?;
     Some(match run.lab().cluster()?.load() {
         Some((rate, node)) => {
             locale.format(keys::LOAD_STARTS, args![rate, node = format!("n{node}")])

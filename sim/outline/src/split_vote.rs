@@ -1,7 +1,7 @@
 //! The one key step that the timeline's journal does not record, because only its narration knows.
 
 use cluster::event::{Event, NetworkEvent};
-use i18n::keys::{REPORT_SPLIT_VOTE, REPORT_SPLIT_VOTE_EVEN};
+use i18n::keys::{TOLD_SPLIT_VOTE, TOLD_SPLIT_VOTE_EVEN};
 use raft_core::MessageType;
 use story::format::Depth;
 use timeline::Timeline;
@@ -15,5 +15,5 @@ pub fn completes_split_vote(run: &Timeline) -> bool {
         return false;
     }
     let headline = story::describe_step(run.lab(), run.events(), Depth::Paper).notable_headline();
-    headline.is_some_and(|it| matches!(it.key(), REPORT_SPLIT_VOTE | REPORT_SPLIT_VOTE_EVEN))
+    headline.is_some_and(|it| matches!(it.key(), TOLD_SPLIT_VOTE | TOLD_SPLIT_VOTE_EVEN))
 }

@@ -3,7 +3,7 @@
 use crate::split_vote::completes_split_vote;
 use raft_core::NodeId;
 use story::format::Depth;
-use story::{Move, Narrator, Stage, StepDescription};
+use story::{Move, Narrator, Stage, StepReports};
 use timeline::Timeline;
 
 /// How much a stop matters to someone who watches the run.
@@ -90,7 +90,7 @@ impl Stop {
     }
 
     /// Completes `step`, the description of the stop's own step. `run` must be at the stop.
-    pub fn tell(&self, run: &Timeline, depth: Depth, mut step: StepDescription) -> StepDescription {
+    pub fn tell(&self, run: &Timeline, depth: Depth, mut step: StepReports) -> StepReports {
         if let Some(first) = self.skipped.first() {
             let mut past = run.clone();
             past.seek(*first);

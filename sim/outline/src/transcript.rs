@@ -7,7 +7,7 @@ use std::ops::RangeInclusive;
 use story::format::Depth;
 use story::i18n::Locale;
 use story::rich_text::plain;
-use story::{Narrator, NotableHeadline, StepDescription};
+use story::{Narrator, NotableHeadline, Report};
 use timeline::{EventKinds, Timeline};
 
 /// The number of lines that are held back. The next report can join the last line, which can then
@@ -16,7 +16,7 @@ const OPEN_LINES: usize = 2;
 
 /// One report, which can stand for the same event on several nodes.
 pub struct Line {
-    pub report: StepDescription,
+    pub report: Report,
     /// The steps that it tells. It is true after the last of them.
     pub steps: RangeInclusive<usize>,
 }
@@ -84,11 +84,11 @@ impl Transcript {
         std::mem::take(&mut self.lines)
     }
 
-    fn text(&self, report: &StepDescription) -> String {
+    fn text(&self, report: &Report) -> String {
         plain(&report.render_report(self.locale))
     }
 
-    fn add(&mut self, timeline: &Timeline, report: &StepDescription) {
+    fn add(&mut self, timeline: &Timeline, report: &Report) {
         let is_routine = report.notable_headline().is_some_and(|it| it.is_routine());
         let is_repeated = |last: &Line| self.text(&last.report) == self.text(report);
         if is_routine && self.lines.last().is_some_and(is_repeated) {

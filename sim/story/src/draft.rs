@@ -31,7 +31,8 @@ pub(crate) struct Draft {
 
 /// A sentence that proposes something for the user to do.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Suggestion {
+pub struct Suggestion {
+    /// The key of the text.
     pub sentence: Key,
     /// Whether it only proposes to step forward, which also works in a trace or an etcd test
     /// script.

@@ -33,7 +33,6 @@ mod vocabulary;
 mod votes;
 pub mod why;
 
-use crate::description::StepDescription;
 use crate::draft::Draft;
 use crate::fact::typed_args;
 use crate::format::Depth;
@@ -130,23 +129,23 @@ const STATE_RULES: &[StateRule] = &[
 ///
 /// This is cheap enough for every step of playback, because it leaves out the reasons that need a
 /// forecast or a replay. [`explain_step`] includes them.
-pub fn describe_step(lab: &Lab, events: &[Event], depth: Depth) -> StepDescription {
-    describe(&StepContext::new(lab, events, depth)).into()
+pub fn describe_step(lab: &Lab, events: &[Event], depth: Depth) -> StepReports {
+    describe(&StepContext::new(lab, events, depth))
 }
 
 /// Describes the step that led to the timeline's position, for showing it to a reader.
 ///
 /// The headlines are those of [`describe_step`]. The reasons also include predictions and causes,
 /// which can take thousands of simulated steps to verify.
-pub fn explain_step(timeline: &Timeline, depth: Depth) -> StepDescription {
-    describe(&StepContext::with_timeline(timeline, depth)).into()
+pub fn explain_step(timeline: &Timeline, depth: Depth) -> StepReports {
+    describe(&StepContext::with_timeline(timeline, depth))
 }
 
 /// Like [`explain_step`], but also tells the outcome of each message that no report is about.
-pub fn explain_in_detail(timeline: &Timeline, depth: Depth) -> StepDescription {
+pub fn explain_in_detail(timeline: &Timeline, depth: Depth) -> StepReports {
     let mut step = StepContext::with_timeline(timeline, depth);
     step.tells_every_outcome = true;
-    describe(&step).into()
+    describe(&step)
 }
 
 /// Describes how a step has violated an invariant, unless the narration can only name that.
@@ -155,10 +154,10 @@ pub fn describe_violation(
     events: &[Event],
     depth: Depth,
     invariant: &str,
-) -> Option<StepDescription> {
+) -> Option<Report> {
     let step = &StepContext::new(lab, events, depth);
     let draft = violations::details(step, invariant)?;
-    Some(Report::from_draft(step, draft, HeadlineSubject::ClusterState)?.into())
+    Report::from_draft(step, draft, HeadlineSubject::ClusterState)
 }
 
 /// Returns the headlines of a step's reports, except minor ones. The main one comes first.
@@ -171,7 +170,7 @@ pub fn headlines(lab: &Lab, events: &[Event], depth: Depth) -> Vec<NotableHeadli
 }
 
 /// Returns the news of a step: the
-/// [notable headline](StepDescription::notable_headline) of [`describe_step`], or that of a node
+/// [notable headline](StepReports::notable_headline) of [`describe_step`], or that of a node
 /// that applies a single entry, because someone who follows a proposal should see its last stage.
 pub fn stop_headline(lab: &Lab, events: &[Event], depth: Depth) -> Option<NotableHeadline> {
     let description = describe_events(&StepContext::for_search(lab, events, depth))?;

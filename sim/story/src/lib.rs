@@ -6,7 +6,6 @@
 //!
 //! This crate does not depend on a browser or on the web app's state.
 
-mod description;
 mod draft;
 mod election_wait;
 #[allow(clippy::wildcard_imports, reason = "the rules name hundreds of sentences")]
@@ -17,9 +16,9 @@ mod report;
 mod subject;
 
 #[doc(inline)]
-pub use ::i18n::{Key, Sentence, args, keys::released as keys, locale as i18n, rich_text};
+pub use ::i18n::{Key, args, keys, locale as i18n, rich_text};
 pub use arg::config_text;
-pub use description::StepDescription;
+pub use draft::Suggestion;
 pub use headline::inheritance::last_committed_by_fsync;
 pub use headline::moves::{Move, Stage};
 pub use headline::{
@@ -27,7 +26,7 @@ pub use headline::{
 };
 pub use headline::{describe_step, explain_step, stop_headline};
 pub use narrator::Narrator;
-pub use report::NotableHeadline;
+pub use report::{NotableHeadline, Report, StepReports};
 pub use sentences::is_essential;
 pub use step_context::running_nodes_by_term;
 pub use subject::{Matter, StepSubject, message_of};

@@ -5,7 +5,7 @@ use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent};
 use cluster::view::EntryView;
 use i18n::keys::{
-    Key, REPORT_NAME_WITH_BOTH, REPORT_NAME_WITH_INDEX, REPORT_NAME_WITH_TERM, TOLD_TAKES,
+    Key, TOLD_NAME_WITH_BOTH, TOLD_NAME_WITH_INDEX, TOLD_NAME_WITH_TERM, TOLD_TAKES,
     TOLD_TAKES_ALONE,
 };
 use raft_core::Index;
@@ -35,9 +35,9 @@ fn qualifier(step: &StepContext, entry: &EntryView) -> Option<Key> {
     let shares_index = others.iter().any(|other| other.index == entry.index);
     match (differs_in_index, shares_index) {
         (false, false) => None,
-        (true, false) => Some(REPORT_NAME_WITH_INDEX),
-        (false, true) => Some(REPORT_NAME_WITH_TERM),
-        (true, true) => Some(REPORT_NAME_WITH_BOTH),
+        (true, false) => Some(TOLD_NAME_WITH_INDEX),
+        (false, true) => Some(TOLD_NAME_WITH_TERM),
+        (true, true) => Some(TOLD_NAME_WITH_BOTH),
     }
 }
 

@@ -1,7 +1,6 @@
 //! Narrates a run briefly: reports of one kind are merged, and each general rule is stated only in
 //! the first step in which it matters.
 
-use crate::description::StepDescription;
 use crate::format::Depth;
 use crate::headline::describe;
 use crate::headline::moves::{self, Move};
@@ -32,11 +31,10 @@ impl Narrator {
         &mut self,
         timeline: &Timeline,
         depth: Depth,
-        step: StepDescription,
-    ) -> StepDescription {
-        let mut step = StepReports::from(step);
+        mut step: StepReports,
+    ) -> StepReports {
         if step.all.len() > 1 {
-            step.merge(Some(&StepContext::with_timeline(timeline, depth)));
+            step.merge(&StepContext::with_timeline(timeline, depth));
         }
         let rules = Vec::from_iter(step.rules());
         if depth != self.depth || !actions_before(timeline, self.searched).eq(self.known_actions())
@@ -46,7 +44,7 @@ impl Narrator {
         self.search(timeline, &rules);
         let earlier = self.first_uses.iter().filter(|it| it.1 < timeline.position());
         step.omit_rules(earlier.map(|(rule, _)| *rule).collect());
-        step.into()
+        step
     }
 
     /// Makes `step`, which has led to the timeline's position, also tell the `skipped` steps before
@@ -54,13 +52,11 @@ impl Narrator {
     pub fn sum_up(
         timeline: &Timeline,
         depth: Depth,
-        skipped: Vec<StepDescription>,
-        step: StepDescription,
-    ) -> StepDescription {
-        let (mut step, now) =
-            (StepReports::from(step), StepContext::with_timeline(timeline, depth));
-        step.sum_up(skipped.into_iter().map(StepReports::from).collect(), Some(&now));
-        step.into()
+        skipped: Vec<StepReports>,
+        mut step: StepReports,
+    ) -> StepReports {
+        step.sum_up(skipped, &StepContext::with_timeline(timeline, depth));
+        step
     }
 
     /// Makes `step`, which has led to the timeline's position, tell `moves`. The last of them is in
@@ -69,25 +65,20 @@ impl Narrator {
         timeline: &Timeline,
         depth: Depth,
         moves: &[Move],
-        step: StepDescription,
-    ) -> StepDescription {
-        let mut step = StepReports::from(step);
+        mut step: StepReports,
+    ) -> StepReports {
         moves::tell(&StepContext::with_timeline(timeline, depth), &mut step, moves);
-        step.into()
+        step
     }
 
     /// Returns one report for two, if they tell the same event on other nodes or for other entries,
     /// and both are true at the timeline's position.
-    pub fn join(
-        timeline: &Timeline,
-        depth: Depth,
-        [first, next]: [&StepDescription; 2],
-    ) -> Option<StepDescription> {
+    pub fn join(timeline: &Timeline, depth: Depth, [first, next]: [&Report; 2]) -> Option<Report> {
         if first.headline != next.headline {
             return None;
         }
-        let [mut first, next] = [first, next].map(|it| Report::from(it.clone()));
-        first.join(&next, Some(&StepContext::with_timeline(timeline, depth))).then(|| first.into())
+        let mut first = first.clone();
+        first.join(next, &StepContext::with_timeline(timeline, depth)).then_some(first)
     }
 
     fn known_actions(&self) -> impl Iterator<Item = (usize, &Input)> {

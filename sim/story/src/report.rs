@@ -1,24 +1,20 @@
 //! A report: the checked sentences about one thing that happened, and the facts that they show.
-//!
-//! The crate works with this form. [`StepDescription`](crate::StepDescription) adapts it for
-//! programs.
 
 mod join;
 mod notable;
 mod plural;
+mod render;
 mod step;
 
 pub use notable::NotableHeadline;
-pub(crate) use step::StepReports;
+pub use step::StepReports;
 
 use crate::arg::Arg;
 use crate::claims::ClaimChecker;
 use crate::draft::{Draft, Suggestion};
 use crate::fact::{self, Args};
-use crate::i18n::Locale;
 use crate::keys::{self, Key};
 use crate::namesakes;
-use crate::rich_text::RichText;
 use crate::sentences::{Importance, Row};
 use crate::step_context::StepContext;
 use crate::subject::StepSubject;
@@ -34,17 +30,21 @@ pub(crate) enum HeadlineSubject {
 
 /// A headline with its reasons and facts. It is the same in every language.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Report {
+pub struct Report {
+    /// The sentence that says what happened.
     pub headline: Key,
-    /// In reading order.
+    /// The sentences that explain the headline, in reading order.
     pub reasons: Vec<Key>,
     /// The general rules that are left out of the reasons, because the run has stated them before.
-    pub omitted_rules: Vec<Key>,
+    pub(crate) omitted_rules: Vec<Key>,
+    /// What to try next.
     pub suggestion: Option<Suggestion>,
+    /// Whether the headline reports a violated invariant.
     pub is_violation: bool,
     /// Whether the headline is about an event. Otherwise it describes the state of the cluster.
     pub is_event: bool,
-    pub args: Vec<(&'static str, Arg)>,
+    pub(crate) args: Vec<(&'static str, Arg)>,
+    /// What the headline is about.
     pub subject: StepSubject,
     /// The positions, among the step's events, of those that the report accounts for.
     pub covered: Vec<usize>,
@@ -122,22 +122,26 @@ impl Report {
         })
     }
 
-    pub(crate) fn render(&self, locale: Locale, sentence: Key) -> RichText {
-        self.style.render(locale, sentence, &self.args)
+    /// Returns the key of the suggestion.
+    pub fn suggestion_key(&self) -> Option<Key> {
+        self.suggestion.map(|it| it.sentence)
     }
 
-    /// Renders a text with markup and placeholders.
-    pub(crate) fn render_template(&self, locale: Locale, template: &str) -> RichText {
-        self.style.render_template(locale, template, &self.args)
+    /// Returns whether the suggestion is to step forward.
+    pub fn suggests_step(&self) -> bool {
+        self.suggestion.is_some_and(|it| it.steps_forward)
     }
 
-    /// Returns each placeholder with its text in a language.
-    pub(crate) fn values(&self, locale: Locale) -> Vec<(&'static str, String)> {
-        self.style.values(locale, &self.args)
+    /// Returns whether the headline says that every running member has every entry.
+    pub fn is_quiet(&self) -> bool {
+        matches!(
+            self.headline,
+            keys::TOLD_QUIET | keys::TOLD_QUIET_RUNNING | keys::TOLD_QUIET_BROKEN
+        )
     }
 
     /// Iterates over the headline and the reasons.
-    pub(crate) fn sentences(&self) -> impl Iterator<Item = Key> {
+    pub fn keys(&self) -> impl Iterator<Item = Key> {
         std::iter::once(self.headline).chain(self.reasons.iter().copied())
     }
 
@@ -156,9 +160,9 @@ impl Report {
     }
 
     /// Returns whether the claims of one of the report's sentences hold at the step `now`, at which
-    /// it is shown. Only the deprecated methods do not know that step, and trust the earlier check.
-    fn holds(&self, sentence: Key, now: Option<&StepContext>) -> bool {
-        now.is_none_or(|step| ClaimChecker { step, args: &self.args }.all_claims_hold(sentence))
+    /// it is shown.
+    fn holds(&self, sentence: Key, now: &StepContext) -> bool {
+        ClaimChecker { step: now, args: &self.args }.all_claims_hold(sentence)
     }
 
     /// Replaces the values of some facts, or adds them.

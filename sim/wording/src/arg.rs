@@ -295,13 +295,13 @@ fn entry_text(locale: Locale, entry: &EntryView) -> String {
 /// Names the voters and the learners of a configuration.
 pub fn config_text(locale: Locale, config: &ConfState) -> String {
     let groups = [
-        (keys::REPORT_CONFIG_VOTERS, &config.voters),
-        (keys::REPORT_CONFIG_OLD_VOTERS, &config.voters_outgoing),
-        (keys::REPORT_CONFIG_LEARNERS, &config.learners),
+        (keys::TOLD_CONFIG_VOTERS, &config.voters),
+        (keys::TOLD_CONFIG_OLD_VOTERS, &config.voters_outgoing),
+        (keys::TOLD_CONFIG_LEARNERS, &config.learners),
     ];
     let groups = groups.into_iter().filter(|(_, ids)| !ids.is_empty());
     groups
         .map(|(key, ids)| locale.format(key, i18n::args![ids = format::nodes(locale, ids)]))
-        .reduce(|first, second| locale.format(keys::REPORT_CONFIG_AND, i18n::args![first, second]))
-        .unwrap_or_else(|| locale.get(keys::REPORT_CONFIG_EMPTY).into_owned())
+        .reduce(|first, second| locale.format(keys::TOLD_CONFIG_AND, i18n::args![first, second]))
+        .unwrap_or_else(|| locale.get(keys::TOLD_CONFIG_EMPTY).into_owned())
 }

@@ -21,7 +21,7 @@ pub use zero::wording;
 
 use crate::claims::Claim;
 use crate::fact::{self, Fact, kind};
-use i18n::keys::{Key, Sentence};
+use i18n::keys::Key;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
@@ -103,9 +103,7 @@ impl Row {
             }
             rows
         });
-        let row = ROWS.get(&key).copied();
-        // A program can put a released sentence whose text was removed into a description.
-        row.unwrap_or(&const { self::row(&[]) })
+        ROWS.get(&key).unwrap_or(&const { &self::row(&[]) })
     }
 
     const fn claims(self, claims: &'static [Claim]) -> Self {
@@ -145,25 +143,10 @@ impl Row {
     }
 }
 
-/// Returns the variant of the released enum that has this key. The enum cannot grow, so a newer
-/// sentence has none.
-pub fn released(key: Key) -> Option<Sentence> {
-    static VARIANTS: LazyLock<BTreeMap<Key, Sentence>> =
-        LazyLock::new(|| Sentence::ALL.iter().map(|it| (it.key(), *it)).collect());
-    VARIANTS.get(&key).copied()
-}
-
 #[cfg(test)]
 mod tests {
     use super::all_rows;
     use i18n::Locale;
-
-    #[test]
-    fn every_released_sentence_is_found_by_its_key() {
-        for &sentence in super::Sentence::ALL {
-            assert_eq!(super::released(sentence.key()), Some(sentence));
-        }
-    }
 
     #[test]
     fn no_shared_sentence_shows_a_value_that_can_differ_between_its_nodes() {
@@ -178,7 +161,7 @@ mod tests {
         let mut listed = Vec::from_iter(all_rows().flat_map(|row| row.keys));
         listed.sort();
         let listed = Vec::from_iter(listed.iter().map(|key| key.as_str()));
-        let groups = ["told.", "report.", "row.", "cause.", "fate.", "conclusion.", "backoff."];
+        let groups = ["told.", "row.", "cause.", "fate.", "conclusion.", "backoff."];
         let is_sentence = |key: &&str| groups.iter().any(|group| key.starts_with(group));
         let keys = Locale::EN.texts().keys().map(String::as_str);
         let mut expected = Vec::from_iter(keys.filter(is_sentence));

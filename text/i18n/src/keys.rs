@@ -6,7 +6,7 @@
 use std::fmt;
 
 /// The key of a text in the locale files. Every value is one of the constants in this module, so
-/// its English text exists unless the constant is deprecated.
+/// its English text exists.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Key {
     /// The position in `NAMES`, and in the list of a language's texts.
@@ -35,9 +35,12 @@ impl fmt::Debug for Key {
     }
 }
 
-/// Iterates over the keys that have a text, in ascending order.
-pub(crate) fn with_text() -> impl Iterator<Item = &'static str> {
-    NAMES[..TEXT_COUNT].iter().copied()
+/// The number of keys.
+pub(crate) const TEXT_COUNT: usize = NAMES.len();
+
+/// Iterates over the names of all keys, in ascending order.
+pub(crate) fn names() -> impl Iterator<Item = &'static str> {
+    NAMES.iter().copied()
 }
 
 include!(concat!(env!("OUT_DIR"), "/keys.rs"));
@@ -50,7 +53,7 @@ mod tests {
     #[test]
     fn the_list_has_the_keys_of_each_language_in_their_order() {
         for locale in [Locale::EN, Locale::ZH] {
-            assert!(with_text().eq(locale.texts().keys()));
+            assert!(names().eq(locale.texts().keys()));
         }
     }
 
@@ -58,12 +61,5 @@ mod tests {
     fn constants_are_named_after_their_keys() {
         assert_eq!(APP_NAME.as_str(), "app.name");
         assert_eq!(CHECK_LOG_MATCHING.as_str(), "check.log-matching");
-        assert_eq!(Sentence::DropsAllWhy.key(), TOLD_DROPS_ALL_WHY);
-    }
-
-    #[test]
-    #[allow(deprecated)]
-    fn a_released_key_without_a_text_shows_its_name() {
-        assert_eq!(Locale::EN.get(released::NETWORK_SIDE), "network.side");
     }
 }

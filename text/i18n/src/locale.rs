@@ -124,7 +124,7 @@ impl Locale {
         let Some(by_name) = by_name.or_else(|| names_of_site_file(json)) else {
             return false;
         };
-        let by_key = keys::with_text().map(|name| by_name.get(name).cloned()).collect();
+        let by_key = keys::names().map(|name| by_name.get(name).cloned()).collect();
         self.language().texts.get_or_init(|| Texts { by_key, by_name });
         true
     }
@@ -215,7 +215,7 @@ fn parse_site_file(json: &str) -> Option<Texts> {
 /// Returns every text of a site's file by its key.
 fn names_of_site_file(json: &str) -> Option<BTreeMap<String, String>> {
     let texts = parse_site_file(json)?.by_key.into_iter().flatten();
-    Some(keys::with_text().map(str::to_owned).zip(texts).collect())
+    Some(keys::names().map(str::to_owned).zip(texts).collect())
 }
 
 /// Appends a piece of a text. A Chinese text has spaces around a placeholder for the sake of Latin

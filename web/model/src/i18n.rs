@@ -2,7 +2,7 @@
 //! file of the current language.
 use crate::store::base::stories;
 pub(crate) use analysis::role::role_key;
-pub use i18n::{Key, Locale, Sentence, args, keys};
+pub use i18n::{Key, Locale, args, keys};
 
 /// Returns the title of a built-in scenario.
 pub(crate) fn scenario_title(locale: Locale, id: &str) -> String {
@@ -64,10 +64,7 @@ mod tests {
             files.flat_map(|(_, code)| code.split(is_separator)).collect();
         let is_used = |key: &str| {
             let constant = key.to_uppercase().replace(is_separator, "_");
-            let sentence = Sentence::ALL.iter().find(|sentence| sentence.key().as_str() == key);
-            site_sources::named_texts::is_derived(key)
-                || identifiers.contains(&*constant)
-                || sentence.is_some_and(|sentence| identifiers.contains(&*format!("{sentence:?}")))
+            site_sources::named_texts::is_derived(key) || identifiers.contains(&*constant)
         };
         let unused: Vec<_> = Locale::EN.texts().keys().filter(|key| !is_used(key)).collect();
         assert!(unused.is_empty(), "never used: {unused:?}");

@@ -123,7 +123,7 @@ impl Backoff<'_> {
             let skips = self.uses_hint() && retreat.next_after + 1 < retreat.next_before;
             let mut sentences = vec![speaker.say(self.sentence(part), args)?];
             if part == BackoffPart::Next && skips && speaker.step.depth == Depth::Paper {
-                sentences.extend(speaker.say(keys::REPORT_PAPER_BY_ONE, args));
+                sentences.extend(speaker.say(keys::TOLD_PAPER_BY_ONE, args));
             }
             Some((letter, plain(&join_sentences(speaker.locale, sentences.into_iter()))))
         };

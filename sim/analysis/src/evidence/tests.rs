@@ -93,7 +93,7 @@ fn the_oracle_confirms_the_evidence_of_random_runs_also_after_a_seek() {
 
 fn of_headline(run: &Timeline) -> Query {
     let step = story::describe_step(run.lab(), run.events(), story::format::Depth::Etcd);
-    Query::of_step(run, step.subject())
+    Query::of_step(run, &step.subject)
 }
 
 fn evidence_at_end(commands: &str, query: &Query) -> Evidence {

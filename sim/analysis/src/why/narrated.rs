@@ -2,11 +2,11 @@
 
 use super::watch::Watch;
 use i18n::keys;
-use story::{Matter, StepDescription};
+use story::{Matter, StepReports};
 use timeline::Variable;
 
 /// Returns whether the headline of `step` says that the watched value is waiting.
-pub(super) fn is_about_wait(step: &StepDescription, watch: Watch) -> bool {
+pub(super) fn is_about_wait(step: &StepReports, watch: Watch) -> bool {
     let headlines: &[_] = match watch.variable {
         Variable::Committed => &[
             keys::TOLD_UNDER_WAY,
@@ -21,14 +21,14 @@ pub(super) fn is_about_wait(step: &StepDescription, watch: Watch) -> bool {
             keys::TOLD_WAITS_ACK,
             keys::TOLD_WAITS_LINK,
             keys::TOLD_WINDOW,
-            keys::REPORT_WINDOW_BYTES,
-            keys::REPORT_PROBE_PAUSES,
-            keys::REPORT_WAITS_PROBING,
-            keys::REPORT_WAITS_SNAPSHOT,
+            keys::TOLD_WINDOW_BYTES,
+            keys::TOLD_PROBE_PAUSES,
+            keys::TOLD_WAITS_PROBING,
+            keys::TOLD_WAITS_SNAPSHOT,
         ],
         Variable::Term | Variable::Entry(_) => &[],
     };
-    let is_about_watched = match step.subject().matter {
+    let is_about_watched = match step.subject.matter {
         Matter::Election { candidate: node, .. } | Matter::Log(node) => {
             node == watch.follower().unwrap_or(watch.node)
         }

@@ -131,7 +131,7 @@ impl Happening {
         }
         let event = step.events.first()?;
         let described = || Happening::Action(Arc::new(event.clone()));
-        Some(match step.input {
+        Some(match *step.input {
             // While the clock is off, a delivery is only how time passes.
             Input::Message(_, MessageInput::Deliver) if step.lab.config()?.clock => {
                 let Event::Network(
@@ -157,13 +157,13 @@ impl Happening {
                 text_of(input).map_or_else(described, |it| Happening::OnNode(it, node))
             }
             Input::Network(NetworkInput::Isolate { node }) => {
-                Happening::OnNode(keys::ROW_ISOLATE, *node)
+                Happening::OnNode(keys::ROW_ISOLATE, node)
             }
-            Input::Network(NetworkInput::Partition { groups }) => {
+            Input::Network(NetworkInput::Partition { ref groups }) => {
                 Happening::Partition(groups.clone())
             }
             Input::Network(NetworkInput::Heal) => Happening::Heal,
-            Input::Network(&NetworkInput::Uncut { from, to }) => {
+            Input::Network(NetworkInput::Uncut { from, to }) => {
                 let isolated =
                     [to, from].into_iter().find(|it| was_isolated(step, *it, (from, to)));
                 isolated.map_or_else(described, |it| Happening::Reconnect(it, event.clone().into()))

@@ -2,12 +2,12 @@
 
 use super::View;
 use super::replay::Step;
-use story::StepDescription;
+use story::Report;
 
 pub(super) struct Violation {
     pub invariant: &'static str,
     /// The narration's sentence, which names the nodes and the entry.
-    details: Option<StepDescription>,
+    details: Option<Report>,
 }
 
 impl Violation {

@@ -162,6 +162,13 @@ fn any_config(seed: u64) -> ClusterConfig {
         rules,
         clock: number(1, 2) == 1,
         disks: Vec::new(),
+        version: cluster::SimulatorVersion::from_number(1 + number(4, 5)).unwrap(),
+        pre_vote_nodes: (1..=number(0, 3)).collect(),
+        disable_no_op: number(0, 2) == 1,
+        group_commit: number(0, 2) == 1,
+        // These two exclude other settings.
+        bootstrap: false,
+        host: default.host,
     }
 }
 
@@ -171,7 +178,7 @@ proptest! {
     #[test]
     fn configurations_survive_printing_and_parsing(seed: u64) {
         let config = any_config(seed);
-        let line = commands::format_cluster(&config, &Default::default());
+        let line = commands::format_cluster(&config);
         let scope = &Scope::default();
         let statement = &Statement::parse(&mut TokenStream::new(&line), scope).expect(&line);
         let parsed = commands::compile_setup(&Args { statement, scope }, &OpenOptions::default());

@@ -42,8 +42,8 @@ pub(super) fn applied_again(step: &StepContext, event: &Event) -> Option<Draft> 
         return None;
     }
     let (_, last) = step.events.iter().filter_map(applied).rfind(|(id, _)| *id == node)?;
-    let draft = range_draft(step, REPORT_APPLIES_AGAIN, node, (index, limit));
-    Some(draft.with_args(typed_args![last]).reason_if(last > limit, REPORT_APPLIES_NEW_TOO))
+    let draft = range_draft(step, TOLD_APPLIES_AGAIN, node, (index, limit));
+    Some(draft.with_args(typed_args![last]).reason_if(last > limit, TOLD_APPLIES_NEW_TOO))
 }
 
 /// Describes a follower that applies entries which its leader has yet to apply.
@@ -52,10 +52,10 @@ pub(super) fn applied_before_leader(step: &StepContext, event: &Event) -> Option
     let leader = step.node(step.node(node)?.lead)?;
     let leads = leader.up && leader.role == StateType::Leader;
     (leads && leader.log.machine < index).then(|| {
-        range_draft(step, REPORT_APPLIES_FIRST, node, (index, Index::MAX))
+        range_draft(step, TOLD_APPLIES_FIRST, node, (index, Index::MAX))
             .about(&[node, leader.id])
             .with_args(typed_args![leader = leader.id, behind = leader.log.machine])
-            .reason(REPORT_APPLIES_FIRST_WHY)
+            .reason(TOLD_APPLIES_FIRST_WHY)
     })
 }
 
@@ -74,8 +74,8 @@ pub(super) fn apply_held_back(step: &StepContext, event: &Event) -> Option<Draft
     }
     let (committed, taken) = (log.committed, log.applying);
     let args = typed_args![node, committed, taken, index = taken + 1];
-    let reason = if awaits_own_write(view) { REPORT_APPLY_UNSTABLE } else { REPORT_APPLY_LIMITED };
-    Some(Draft::new(REPORT_HOLDS_BACK, args).at(&[taken + 1]).reason(reason))
+    let reason = if awaits_own_write(view) { TOLD_APPLY_UNSTABLE } else { TOLD_APPLY_LIMITED };
+    Some(Draft::new(TOLD_HOLDS_BACK, args).at(&[taken + 1]).reason(reason))
 }
 
 /// Returns whether asynchronous writes keep a node from taking the next entry to apply.
@@ -113,7 +113,7 @@ pub(super) fn with_lagging_marker(step: &StepContext, draft: Draft, node: NodeId
             let report = if host.is_async() { "MsgStorageApplyResp" } else { "Advance" };
             draft
                 .with_args(typed_args![marker = log.applied, report])
-                .etcd_reason(step, REPORT_APPLIED_FOLLOWS)
+                .etcd_reason(step, TOLD_APPLIED_FOLLOWS)
         }
         _ => draft,
     }

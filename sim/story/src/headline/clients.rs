@@ -157,13 +157,13 @@ fn response(
         }
         _ => {
             let source = if is_from_snapshot(step, *node, *index) {
-                REPORT_DONE_IN_SNAPSHOT
+                TOLD_DONE_IN_SNAPSHOT
             } else {
                 TOLD_DONE_WHY
             };
             let draft = draft.with_headline(TOLD_DONE).reason(source);
             let draft = super::applying::with_lagging_marker(step, draft, *node)
-                .reason(REPORT_COMMIT_SURVIVES);
+                .reason(TOLD_COMMIT_SURVIVES);
             match step.leaders().first() {
                 Some(leader) => {
                     draft.with_args(typed_args![leader = leader.id]).suggest(TOLD_DONE_NEXT)
@@ -196,7 +196,7 @@ fn with_fate_of_write(step: &StepContext, cluster: &Cluster, draft: Draft, id: R
     let committed = cluster.request_commit_index(id).or(committed.map(|entry| entry.index));
     if let Some(index) = committed {
         let fate =
-            if step.shows_commit(index) { TOLD_GAVE_UP_COMMITTED } else { REPORT_WRITE_ON_QUORUM };
+            if step.shows_commit(index) { TOLD_GAVE_UP_COMMITTED } else { TOLD_WRITE_ON_QUORUM };
         return draft.with_entry_of_request(index).reason(fate);
     }
     // Each attempt can leave its own entry. One that can still be committed matters most.
@@ -205,7 +205,7 @@ fn with_fate_of_write(step: &StepContext, cluster: &Cluster, draft: Draft, id: R
         None => draft
             .with_args(typed_args![append = message_name(step, MessageType::MsgApp)])
             .reason(TOLD_GAVE_UP_ABSENT)
-            .reason_if(is_being_replicated(step, id), REPORT_WRITE_IN_APPEND),
+            .reason_if(is_being_replicated(step, id), TOLD_WRITE_IN_APPEND),
         Some(entry) => {
             let holders =
                 step.node_ids_where(&|node| step.term_at(node.id, entry.index) == Some(entry.term));
@@ -257,8 +257,8 @@ pub(super) fn with_abandoned_writes(
     let (write, more) = (Arg::Request(view.id, view.request.to_string()), abandoned.count());
     draft
         .with_args(typed_args![write, write_index, more])
-        .reason(REPORT_COMMITTED_AFTER_ALL)
-        .reason_if(more > 0, REPORT_MORE_AFTER_ALL)
+        .reason(TOLD_COMMITTED_AFTER_ALL)
+        .reason_if(more > 0, TOLD_MORE_AFTER_ALL)
 }
 
 /// Returns the index and term of a committed entry that keeps `entry` from ever being committed.

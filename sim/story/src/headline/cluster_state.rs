@@ -53,7 +53,7 @@ fn with_election_timer(step: &StepContext, draft: Draft) -> Draft {
 /// Describes a cluster in which a member has yet to start for the first time.
 pub(super) fn not_started(step: &StepContext) -> Option<Draft> {
     let node = step.lab.cluster()?.next_to_start()?;
-    Some(Draft::new(REPORT_NOT_STARTED, typed_args![node]).suggest_step(TOLD_FORWARD))
+    Some(Draft::new(TOLD_NOT_STARTED, typed_args![node]).suggest_step(TOLD_FORWARD))
 }
 
 /// Describes an etcd test script or a trace, which the user can only play.
@@ -112,7 +112,7 @@ fn tally(step: &StepContext, candidate: &NodeView) -> Draft {
     if step.depth == Depth::Etcd || !candidate.votes.is_empty() {
         return elections::vote_count_draft(step, candidate);
     }
-    with_campaign(Draft::new(REPORT_CAMPAIGNS, &[]), candidate).awaiting(candidate.id)
+    with_campaign(Draft::new(TOLD_CAMPAIGNS, &[]), candidate).awaiting(candidate.id)
 }
 
 fn with_campaign(draft: Draft, candidate: &NodeView) -> Draft {
@@ -132,7 +132,7 @@ fn with_stranded_candidate(step: &StepContext, draft: Draft) -> Draft {
     };
     with_campaign(draft, candidate)
         .with_count(step.reachable_voters(candidate))
-        .reason(REPORT_CAMPAIGNS)
+        .reason(TOLD_CAMPAIGNS)
         .reason(TOLD_CANNOT_WIN)
         .suggest(TOLD_HEAL_NEXT)
 }
@@ -172,7 +172,7 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
         return Some(match message.kind {
             MessageType::MsgProp => {
                 let ends = typed_args![from = message.from, to = message.to];
-                Draft::new(REPORT_PROPOSAL_TRAVELS, ends)
+                Draft::new(TOLD_PROPOSAL_TRAVELS, ends)
                     .about(&[message.from, message.to])
                     .suggest_step(TOLD_FORWARD)
             }
@@ -193,8 +193,8 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
         _ if behind.is_empty() && step.progress(leader.id, leader.id).is_none() => {
             Draft::new(TOLD_QUIET, args)
                 .with_args(typed_args![node = leader.id])
-                .reason(REPORT_LEADER_REMOVED)
-                .reason(REPORT_REPLACE_LEADER)
+                .reason(TOLD_LEADER_REMOVED)
+                .reason(TOLD_REPLACE_LEADER)
         }
         _ if behind.is_empty() => {
             let draft =
@@ -250,14 +250,14 @@ fn match_behind(step: &StepContext, leader: &NodeView, row: &ProgressView) -> Dr
         Draft::new(headline, args).awaiting(row.follower).about(&[row.follower, leader.id])
     };
     match row.state {
-        ProgressState::Probe => draft(REPORT_WAITS_PROBING),
-        ProgressState::Snapshot => draft(REPORT_WAITS_SNAPSHOT),
+        ProgressState::Probe => draft(TOLD_WAITS_PROBING),
+        ProgressState::Snapshot => draft(TOLD_WAITS_SNAPSHOT),
         ProgressState::Replicate => {
             // `Next` moves when a message is queued, which is before the host sends it.
             let queued = progress::queued_appends(step, leader.id, row.follower);
             let last = queued.map(|append| append.index).fold(row.next - 1, Ord::min);
             if last <= row.matched {
-                return draft(REPORT_WAITS_UNSENT);
+                return draft(TOLD_WAITS_UNSENT);
             }
             let draft = draft(TOLD_WAITS_ACK).with_args(typed_args![last]).at(&[last]);
             progress::with_full_window(draft, progress::held_back(step, leader.id, row.follower))
@@ -276,7 +276,7 @@ pub(super) fn too_few_running(step: &StepContext) -> Option<Draft> {
         Draft::new(TOLD_TOO_FEW, typed_args![node = down.id, learners])
             .awaiting(down.id)
             .with_count(running)
-            .reason_if(has_learners, REPORT_LEARNERS_RUNNING)
+            .reason_if(has_learners, TOLD_LEARNERS_RUNNING)
             .reason(TOLD_TOO_FEW_WHY)
             .suggest(TOLD_STUCK_NEXT)
             .suggest(TOLD_RESTART_NEXT)

@@ -48,7 +48,7 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
     let mut draft = Draft::new(TOLD_COMMITTED, args)
         .with_count(count.clone())
         .with_args(typed_args![holders = step.durable_holders(entry)])
-        .etcd_reason(step, REPORT_ON_DISKS);
+        .etcd_reason(step, TOLD_ON_DISKS);
     // In a joint configuration, a quorum can be half of all voters or fewer.
     if let Some([incoming, outgoing]) = &count.halves {
         draft = draft.with_headline(TOLD_COMMITTED_JOINT).with_args(typed_args![
@@ -68,8 +68,8 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
         draft
             .fall_back_to(TOLD_OLDER)
             .about(&[leader.id, *node])
-            .reason(REPORT_ON_DISKS)
-            .reason(REPORT_OLD_ON_MAJORITY)
+            .reason(TOLD_ON_DISKS)
+            .reason(TOLD_OLD_ON_MAJORITY)
             .first_true_reason(&[TOLD_OLDER_WHY, TOLD_OLDER_UNCHECKED_WHY])
     })
 }
@@ -77,7 +77,7 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
 /// Adds the nodes that have persisted `entry`. A headline does not count them, because the side
 /// panel beside it counts acknowledgements.
 pub(super) fn with_disks(step: &StepContext, draft: Draft, entry: &EntryView) -> Draft {
-    draft.with_args(typed_args![holders = step.durable_holders(entry)]).reason(REPORT_ON_DISKS)
+    draft.with_args(typed_args![holders = step.durable_holders(entry)]).reason(TOLD_ON_DISKS)
 }
 
 /// Describes the acknowledgement that gives an entry of an earlier term a quorum of `Match` values.
@@ -102,7 +102,7 @@ pub(super) fn older_entry_acknowledged(step: &StepContext, event: &Event) -> Opt
     }
     let entry = step.entry_at(leader.id, index)?;
     let args = typed_args![leader = leader.id, from = message.from, value = Arg::entry(&entry)];
-    let draft = Draft::new(REPORT_OLDER_ACKNOWLEDGED, args).with_count(count_at(index));
+    let draft = Draft::new(TOLD_OLDER_ACKNOWLEDGED, args).with_count(count_at(index));
     Some(with_own_term_rule(draft, leader, &entry))
 }
 
@@ -142,7 +142,7 @@ pub(super) fn with_lower_commit(
             if append.commit < committed && step.lab.recording().is_none() =>
         {
             let args = typed_args![commit = append.commit, committed];
-            draft.because(vocabulary::draft(step, REPORT_LOWER_COMMIT, args))
+            draft.because(vocabulary::draft(step, TOLD_LOWER_COMMIT, args))
         }
         _ => draft,
     }
@@ -211,9 +211,9 @@ fn with_commit_source(
             commit = message.commit
         ])
         .reason_if(message.commit >= last, TOLD_LEARNS_WHY)
-        .reason_if(stops_at_end, REPORT_COMMIT_CAPPED)
-        .reason_if(commit_withheld_by(step, message).is_some(), REPORT_HEARTBEAT_CAP)
-        .reason(REPORT_APPLIES_COMMITTED)
+        .reason_if(stops_at_end, TOLD_COMMIT_CAPPED)
+        .reason_if(commit_withheld_by(step, message).is_some(), TOLD_HEARTBEAT_CAP)
+        .reason(TOLD_APPLIES_COMMITTED)
 }
 
 /// Describes a heartbeat that leaves a follower's commit index behind, although the follower has
@@ -226,9 +226,8 @@ pub(super) fn heartbeat_capped(step: &StepContext, event: &Event) -> Option<Draf
     let before = Action::containing(step, event).committed_before(message.to)?;
     let (leader, node) = (message.from, message.to);
     let args = typed_args![leader, node, commit = message.commit, committed];
-    (before == message.commit).then(|| {
-        vocabulary::draft(step, REPORT_HEARTBEAT_CAPPED, args).reason(REPORT_HEARTBEAT_CAP)
-    })
+    (before == message.commit)
+        .then(|| vocabulary::draft(step, TOLD_HEARTBEAT_CAPPED, args).reason(TOLD_HEARTBEAT_CAP))
 }
 
 /// If `message` is a heartbeat whose limit, `Match`, keeps its receiver from committing a stale
@@ -242,7 +241,7 @@ pub(super) fn with_spared_conflict(
         return draft;
     };
     let args = typed_args![node = message.to, commit = message.commit, stale];
-    draft.because(vocabulary::draft(step, REPORT_HEARTBEAT_SPARES_CONFLICT, args))
+    draft.because(vocabulary::draft(step, TOLD_HEARTBEAT_SPARES_CONFLICT, args))
 }
 
 /// Returns the last stale entry that the receiver of a heartbeat has up to the leader's commit

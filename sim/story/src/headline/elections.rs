@@ -88,7 +88,7 @@ pub(super) fn campaign_started(step: &StepContext, event: &Event) -> Option<Draf
             )
     });
     let mut draft =
-        draft.reason_if(requests_wait, REPORT_REQUESTS_WAIT).suggest_step(TOLD_VOTES_NEXT);
+        draft.reason_if(requests_wait, TOLD_REQUESTS_WAIT).suggest_step(TOLD_VOTES_NEXT);
     // Beside a working leader, time only brings more elections that this node cannot win.
     if step.leaders().iter().any(|leader| step.reachable_voters(leader).is_quorum) {
         draft = draft.suggest(TOLD_HEAL_NEXT);
@@ -160,8 +160,8 @@ pub(super) fn vote_counted(step: &StepContext, event: &Event) -> Option<Draft> {
     let draft = match action.role_change() {
         None => with_votes_in_view(step, Draft::new(headline, args), view, count)
             .reason_if(message.reject, TOLD_COUNTS_DENIED)
-            .reason_if(step.was_disturbed(message), REPORT_VOTE_COUNTS_ONCE)
-            .reason(REPORT_QUORUM_OUT_OF_REACH),
+            .reason_if(step.was_disturbed(message), TOLD_VOTE_COUNTS_ONCE)
+            .reason(TOLD_QUORUM_OUT_OF_REACH),
         Some((_, StateType::Follower)) => {
             let draft = Draft::new(TOLD_LOSES_ELECTION, args).with_count(count);
             let draft = with_lost_half(step, draft, view, message.from, denied);
@@ -186,7 +186,7 @@ fn with_votes_in_view(
     draft
         .with_count(step.count_voters(candidate, &step.node_ids_where(&grants)))
         .with_args(typed_args![unsynced = candidate.id])
-        .reason(REPORT_OWN_VOTE_PENDING)
+        .reason(TOLD_OWN_VOTE_PENDING)
 }
 
 /// If `candidate` is in a joint configuration, adds which half can no longer elect it after the
@@ -208,7 +208,7 @@ fn with_lost_half(
     match halves.and_then(|halves| short_of_quorum(&halves)) {
         Some(short) if deniers.len() == denied => draft
             .with_args(typed_args![deniers, half = Localized(short)])
-            .reason(REPORT_JOINT_ELECTION_LOST),
+            .reason(TOLD_JOINT_ELECTION_LOST),
         _ => draft,
     }
 }

@@ -18,7 +18,7 @@ pub(super) fn network_fault(step: &StepContext, event: &Event) -> Option<Draft> 
     Some(match event {
         NetworkEvent::Partitioned { groups } => match &groups[..] {
             [_] if step.links.cuts.is_empty() => heal_draft(step),
-            [side] => Draft::new(REPORT_GROUP_CONNECTED, typed_args![side = side.clone()]),
+            [side] => Draft::new(TOLD_GROUP_CONNECTED, typed_args![side = side.clone()]),
             _ => partition_draft(step, groups)?,
         },
         NetworkEvent::Isolated { node } => isolation_draft(step, step.node(*node)?),
@@ -42,7 +42,7 @@ fn cut_draft(step: &StepContext, from: NodeId, to: NodeId) -> Draft {
     let nodes = step.node_ids_where(&|it| is_cut(from, it.id));
     let side = step.node_ids_where(&|it| nodes.iter().all(|to| is_cut(it.id, *to)));
     if side.len() * nodes.len() > 1 {
-        return Draft::new(REPORT_LINKS_CUT, typed_args![from, to, side, nodes]);
+        return Draft::new(TOLD_LINKS_CUT, typed_args![from, to, side, nodes]);
     }
     Draft::new(TOLD_LINK_CUT, typed_args![from, to])
         .first_true_reason(&[TOLD_LINK_CUT_WHY, TOLD_LINK_CUT_BOTH])
@@ -94,15 +94,15 @@ pub(super) fn self_explanatory_input(step: &StepContext, event: &Event) -> Optio
         Event::Machine(MachineEvent::CrashArmed { node, on: true, .. }) => {
             let before = step.node_before(*node);
             let was_armed = before.is_some_and(|view| view.host.crash_after.is_some());
-            draft.reason_if(was_armed, REPORT_CRASH_REPLACED)
+            draft.reason_if(was_armed, TOLD_CRASH_REPLACED)
         }
         Event::Node(NodeEvent::ForgetAsked { node }) => match step.raft_events().next() {
-            Some(RaftEvent::ForgetLeaderRefused) => draft.reason(REPORT_FORGET_LEASE),
+            Some(RaftEvent::ForgetLeaderRefused) => draft.reason(TOLD_FORGET_LEASE),
             Some(_) => draft,
             None => draft
                 .with_args(typed_args![node])
                 .about(&[*node])
-                .first_true_reason(&[REPORT_FORGET_LEADER, REPORT_FORGET_NOTHING]),
+                .first_true_reason(&[TOLD_FORGET_LEADER, TOLD_FORGET_NOTHING]),
         },
         _ => draft,
     })

@@ -3,7 +3,6 @@
 use super::why::Step;
 use super::{repair, vocabulary};
 use crate::arg::{Arg, shorten};
-use crate::description::StepDescription;
 use crate::draft::Draft;
 use crate::fact::typed_args;
 use crate::format;
@@ -156,7 +155,7 @@ impl Step<'_> {
         node: NodeId,
         followed: Followed,
         happening: &Happening,
-    ) -> Option<StepDescription> {
+    ) -> Option<Report> {
         let step = &self.context();
         let entry = followed.entry.unwrap_or_default();
         let name = match followed.command {
@@ -176,7 +175,6 @@ impl Step<'_> {
             }
         };
         Report::from_draft(step, draft.about(&[node]), HeadlineSubject::ClusterState)
-            .map(Into::into)
     }
 
     fn draft(
@@ -196,69 +194,64 @@ impl Step<'_> {
         };
         let removal = |sentence| removal(step, entry, sentence);
         Some(match *happening {
-            Happening::Served => plain(REPORT_FOLLOW_SERVED),
-            Happening::TakenFromPropc => plain(REPORT_FOLLOW_TAKEN),
-            Happening::Forwarded(leader) => with_peer(REPORT_FOLLOW_FORWARDED, leader),
-            Happening::ProposalDropped => plain(REPORT_FOLLOW_DROPPED),
-            Happening::Appended => plain(REPORT_FOLLOW_APPENDED),
+            Happening::Served => plain(TOLD_FOLLOW_SERVED),
+            Happening::TakenFromPropc => plain(TOLD_FOLLOW_TAKEN),
+            Happening::Forwarded(leader) => with_peer(TOLD_FOLLOW_FORWARDED, leader),
+            Happening::ProposalDropped => plain(TOLD_FOLLOW_DROPPED),
+            Happening::Appended => plain(TOLD_FOLLOW_APPENDED),
             Happening::Queued { to, previous, has_entry } => {
-                let load =
-                    if has_entry { REPORT_FOLLOW_CARRIED } else { REPORT_FOLLOW_NOT_CARRIED };
-                with_previous(with_peer(REPORT_FOLLOW_QUEUED, to), previous).reason(load)
+                let load = if has_entry { TOLD_FOLLOW_CARRIED } else { TOLD_FOLLOW_NOT_CARRIED };
+                with_previous(with_peer(TOLD_FOLLOW_QUEUED, to), previous).reason(load)
             }
-            Happening::NeverSent(to) => with_peer(REPORT_FOLLOW_NEVER_SENT, to),
-            Happening::InReady => plain(REPORT_FOLLOW_IN_READY),
-            Happening::Saved => plain(REPORT_FOLLOW_SAVED),
-            Happening::InStorage => plain(REPORT_FOLLOW_IN_STORAGE),
-            Happening::Sent(to) => with_peer(REPORT_FOLLOW_SENT, to),
-            Happening::Stable(offset) => moved(plain(REPORT_FOLLOW_STABLE), offset),
+            Happening::NeverSent(to) => with_peer(TOLD_FOLLOW_NEVER_SENT, to),
+            Happening::InReady => plain(TOLD_FOLLOW_IN_READY),
+            Happening::Saved => plain(TOLD_FOLLOW_SAVED),
+            Happening::InStorage => plain(TOLD_FOLLOW_IN_STORAGE),
+            Happening::Sent(to) => with_peer(TOLD_FOLLOW_SENT, to),
+            Happening::Stable(offset) => moved(plain(TOLD_FOLLOW_STABLE), offset),
             Happening::PreviousMatches { leader, previous } => {
-                with_previous(with_peer(REPORT_FOLLOW_MATCHES, leader), previous)
+                with_previous(with_peer(TOLD_FOLLOW_MATCHES, leader), previous)
             }
-            Happening::Accepted => plain(REPORT_FOLLOW_ACCEPTED),
+            Happening::Accepted => plain(TOLD_FOLLOW_ACCEPTED),
             Happening::Acknowledged(leader) => {
-                with_peer(REPORT_FOLLOW_ACKNOWLEDGED, leader).reason(REPORT_FOLLOW_AFTER_APPEND)
+                with_peer(TOLD_FOLLOW_ACKNOWLEDGED, leader).reason(TOLD_FOLLOW_AFTER_APPEND)
             }
             Happening::Matched(member, matched) if member == node => {
-                moved(with_peer(REPORT_FOLLOW_OWN_MATCH, member), matched)
+                moved(with_peer(TOLD_FOLLOW_OWN_MATCH, member), matched)
             }
             Happening::Matched(member, matched) => {
-                moved(with_peer(REPORT_FOLLOW_MATCHED, member), matched)
+                moved(with_peer(TOLD_FOLLOW_MATCHED, member), matched)
             }
             Happening::Counted(ref count) => self.count(step, node, count)?,
-            Happening::LearnedOfCommit(commit) => moved(plain(REPORT_FOLLOW_LEARNED), commit),
+            Happening::LearnedOfCommit(commit) => moved(plain(TOLD_FOLLOW_LEARNED), commit),
             Happening::Applied => self.application(node, entry.index),
             Happening::Advanced(applied) if is_ahead_of_machine(step, node, entry.index) => {
-                moved(plain(REPORT_FOLLOW_ADVANCED_EARLY), applied)
+                moved(plain(TOLD_FOLLOW_ADVANCED_EARLY), applied)
             }
-            Happening::Advanced(applied) => moved(plain(REPORT_FOLLOW_ADVANCED), applied),
-            Happening::Overwritten => removal(REPORT_FOLLOW_OVERWRITTEN),
-            Happening::LostInCrash => removal(REPORT_FOLLOW_LOST_IN_CRASH),
-            Happening::ReplacedBySnapshot => removal(REPORT_FOLLOW_REPLACED),
-            Happening::AckQueued(leader) => with_peer(REPORT_FOLLOW_ACK_QUEUED, leader),
-            Happening::TimerExpired => plain(REPORT_FOLLOW_TIMEOUT),
-            Happening::CampaignStarted => plain(REPORT_FOLLOW_HUP),
-            Happening::Campaigned(it) if it.is_pre_vote => plain(REPORT_FOLLOW_PRE_CANDIDATE),
-            Happening::Campaigned(it) => it.draft(step, REPORT_FOLLOW_CANDIDATE, false),
-            Happening::OwnVoteQueued(it) => it.draft(step, REPORT_FOLLOW_OWN_BALLOT, true),
-            Happening::VoteRequested(it) => it.draft(step, REPORT_FOLLOW_REQUESTS, false),
-            Happening::RequestSent(it) => it.draft(step, REPORT_FOLLOW_BALLOT_SENT, false),
-            Happening::LogChecked(candidate, true) => {
-                with_peer(REPORT_FOLLOW_LOG_CURRENT, candidate)
-            }
-            Happening::LogChecked(candidate, false) => {
-                with_peer(REPORT_FOLLOW_LOG_BEHIND, candidate)
-            }
-            Happening::Voted(it, true) => it.draft(step, REPORT_FOLLOW_GRANTS, true),
-            Happening::Voted(it, false) => it.draft(step, REPORT_FOLLOW_DENIES, true),
-            Happening::VoteSaved(it) => it.draft(step, REPORT_FOLLOW_VOTE_SAVED, true),
-            Happening::ResponseSent(it) => it.draft(step, REPORT_FOLLOW_BALLOT_SENT, true),
+            Happening::Advanced(applied) => moved(plain(TOLD_FOLLOW_ADVANCED), applied),
+            Happening::Overwritten => removal(TOLD_FOLLOW_OVERWRITTEN),
+            Happening::LostInCrash => removal(TOLD_FOLLOW_LOST_IN_CRASH),
+            Happening::ReplacedBySnapshot => removal(TOLD_FOLLOW_REPLACED),
+            Happening::AckQueued(leader) => with_peer(TOLD_FOLLOW_ACK_QUEUED, leader),
+            Happening::TimerExpired => plain(TOLD_FOLLOW_TIMEOUT),
+            Happening::CampaignStarted => plain(TOLD_FOLLOW_HUP),
+            Happening::Campaigned(it) if it.is_pre_vote => plain(TOLD_FOLLOW_PRE_CANDIDATE),
+            Happening::Campaigned(it) => it.draft(step, TOLD_FOLLOW_CANDIDATE, false),
+            Happening::OwnVoteQueued(it) => it.draft(step, TOLD_FOLLOW_OWN_BALLOT, true),
+            Happening::VoteRequested(it) => it.draft(step, TOLD_FOLLOW_REQUESTS, false),
+            Happening::RequestSent(it) => it.draft(step, TOLD_FOLLOW_BALLOT_SENT, false),
+            Happening::LogChecked(candidate, true) => with_peer(TOLD_FOLLOW_LOG_CURRENT, candidate),
+            Happening::LogChecked(candidate, false) => with_peer(TOLD_FOLLOW_LOG_BEHIND, candidate),
+            Happening::Voted(it, true) => it.draft(step, TOLD_FOLLOW_GRANTS, true),
+            Happening::Voted(it, false) => it.draft(step, TOLD_FOLLOW_DENIES, true),
+            Happening::VoteSaved(it) => it.draft(step, TOLD_FOLLOW_VOTE_SAVED, true),
+            Happening::ResponseSent(it) => it.draft(step, TOLD_FOLLOW_BALLOT_SENT, true),
             Happening::Polled(it, _) if it.peer == node => {
-                it.draft(step, REPORT_FOLLOW_POLLS_OWN, true)
+                it.draft(step, TOLD_FOLLOW_POLLS_OWN, true)
             }
-            Happening::Polled(it, true) => it.draft(step, REPORT_FOLLOW_POLLS_GRANT, true),
-            Happening::Polled(it, false) => it.draft(step, REPORT_FOLLOW_POLLS_DENIAL, true),
-            Happening::Elected(term) => plain(REPORT_FOLLOW_ELECTED).with_args(typed_args![term]),
+            Happening::Polled(it, true) => it.draft(step, TOLD_FOLLOW_POLLS_GRANT, true),
+            Happening::Polled(it, false) => it.draft(step, TOLD_FOLLOW_POLLS_DENIAL, true),
+            Happening::Elected(term) => plain(TOLD_FOLLOW_ELECTED).with_args(typed_args![term]),
             Happening::MessageLost(_)
             | Happening::Rejected(_)
             | Happening::Hinted(_)
@@ -282,14 +275,14 @@ impl Step<'_> {
             own = count.reached.term,
             term = count.term
         ];
-        let draft = vocabulary::draft(step, REPORT_FOLLOW_COUNTS, args)
-            .reason_if(has_learners, REPORT_LEARNERS_UNCOUNTED);
+        let draft = vocabulary::draft(step, TOLD_FOLLOW_COUNTS, args)
+            .reason_if(has_learners, TOLD_LEARNERS_UNCOUNTED);
         Some(if count.commits {
             draft
-                .first_true_reason(&[REPORT_FOLLOW_COMMITS, REPORT_FOLLOW_COMMITS_UNCHECKED])
-                .first_true_reason(&[REPORT_FOLLOW_TOO_LOW, REPORT_FOLLOW_COMMITS_INHERITED])
+                .first_true_reason(&[TOLD_FOLLOW_COMMITS, TOLD_FOLLOW_COMMITS_UNCHECKED])
+                .first_true_reason(&[TOLD_FOLLOW_TOO_LOW, TOLD_FOLLOW_COMMITS_INHERITED])
         } else {
-            draft.first_true_reason(&[REPORT_FOLLOW_TOO_LOW, REPORT_FOLLOW_WRONG_TERM])
+            draft.first_true_reason(&[TOLD_FOLLOW_TOO_LOW, TOLD_FOLLOW_WRONG_TERM])
         })
     }
 
@@ -302,20 +295,20 @@ impl Step<'_> {
             _ => None,
         });
         let Some(key) = key else {
-            return Draft::new(REPORT_FOLLOW_APPLIED, &[]);
+            return Draft::new(TOLD_FOLLOW_APPLIED, &[]);
         };
         let value = |lab: &Lab| lab.cluster()?.value(node, &key);
         let (old, new) = (value(self.before), value(self.after));
         let change = match (&old, &new) {
-            _ if old == new => REPORT_FOLLOW_KEY_KEPT,
-            (None, _) => REPORT_FOLLOW_KEY_CREATED,
-            (_, None) => REPORT_FOLLOW_KEY_DELETED,
-            _ => REPORT_FOLLOW_KEY_CHANGED,
+            _ if old == new => TOLD_FOLLOW_KEY_KEPT,
+            (None, _) => TOLD_FOLLOW_KEY_CREATED,
+            (_, None) => TOLD_FOLLOW_KEY_DELETED,
+            _ => TOLD_FOLLOW_KEY_CHANGED,
         };
         let [old, new] = [old, new].map(|it| format!("\"{}\"", shorten(&it.unwrap_or_default())));
         let is_running = self.after.cluster().is_some_and(|it| it.role(node).is_some());
         Draft::new(
-            REPORT_FOLLOW_STORED,
+            TOLD_FOLLOW_STORED,
             typed_args![key = shorten(&key), old_value = old, new_value = new],
         )
         .reason_if(is_running, change)
@@ -332,5 +325,5 @@ fn removal(step: &StepContext, entry: EntryId, sentence: Key) -> Draft {
     let has_entry = |id| step.term_at(id, entry.index) == Some(entry.term);
     let is_gone = !step.nodes.iter().any(|it| has_entry(it.id))
         && step.lab.committed_entry(entry.index).is_none_or(|it| it.0 != entry.term);
-    vocabulary::draft(step, sentence, &[]).reason_if(is_gone, REPORT_FOLLOW_GONE)
+    vocabulary::draft(step, sentence, &[]).reason_if(is_gone, TOLD_FOLLOW_GONE)
 }

@@ -43,14 +43,14 @@ pub(super) fn quorum_without_leader(step: &StepContext, event: &Event) -> Option
         Draft::new(headline, args).with_count(step.count_voters(view, &holders))
     };
     if has_quorum_in_term(step, view, &entry) {
-        return Some(draft(REPORT_SAFE_WITHOUT_LEADER, entries).reason(TOLD_COMMITTED_WHY));
+        return Some(draft(TOLD_SAFE_WITHOUT_LEADER, entries).reason(TOLD_COMMITTED_WHY));
     }
-    let counted = draft(REPORT_ON_MAJORITY, vec![entry.clone()]);
+    let counted = draft(TOLD_ON_MAJORITY, vec![entry.clone()]);
     Some(match rival(step, &entry) {
         Some(candidate) => {
-            counted.with_args(typed_args![candidate]).reason(REPORT_CAN_BE_OVERWRITTEN)
+            counted.with_args(typed_args![candidate]).reason(TOLD_CAN_BE_OVERWRITTEN)
         }
-        None => counted.reason(REPORT_LATE_COPIES),
+        None => counted.reason(TOLD_LATE_COPIES),
     })
 }
 
@@ -130,9 +130,9 @@ pub(super) fn inherited_entries_committed(step: &StepContext, event: &Event) -> 
     // Otherwise it would seem that only the named writes have survived.
     let mut earlier = (1..first.index).rev().map(|index| step.entry_at(*node, index));
     let has_earlier_write = earlier.any(|entry| entry.is_none_or(|it| Arg::has_client_data(&it)));
-    let draft = draft.reason_if(has_earlier_write, REPORT_EARLIER_SURVIVED);
+    let draft = draft.reason_if(has_earlier_write, TOLD_EARLIER_SURVIVED);
     let draft = clients::with_abandoned_writes(step, draft, leader, from + 1..=*to);
     // The fsync explains nothing in a run in which no node has lost its memory.
     let has_crashed = |node: &NodeView| cluster.replay(node.id).is_some();
-    Some(draft.reason_if(step.nodes.iter().any(has_crashed), REPORT_SURVIVES_CRASHES))
+    Some(draft.reason_if(step.nodes.iter().any(has_crashed), TOLD_SURVIVES_CRASHES))
 }

@@ -40,13 +40,13 @@ pub(super) fn leader_elected(step: &StepContext, event: &Event) -> Option<Draft>
             .first_true_reason(&[TOLD_ELECTED_WITH, TOLD_ELECTED_WHY])
             .suggest_step(TOLD_ELECTED_NEXT);
         if voters(view).len() + view.config.learners.len() > 1 {
-            draft = draft.etcd_reason(step, REPORT_STARTS_PROBING);
+            draft = draft.etcd_reason(step, TOLD_STARTS_PROBING);
         }
     }
     let config = step.lab.config();
     let has_quota = config.is_some_and(|config| config.max_uncommitted_entries_size > 0);
     let inherits = noop_index.map_or(view.log.last, |index| index - 1) > view.log.committed;
-    let draft = draft.reason_if(has_quota && inherits, REPORT_QUOTA_RESTARTS);
+    let draft = draft.reason_if(has_quota && inherits, TOLD_QUOTA_RESTARTS);
     Some(action.cover(draft, |event| matches!(event, Event::Log(LogEvent::Appended { .. }))))
 }
 
@@ -107,8 +107,8 @@ pub(super) fn leader_steps_down(step: &StepContext, event: &Event) -> Option<Dra
     let is_reply = message.kind == MessageType::MsgAppResp && step.lab.recording().is_none();
     let has_lease = step.lab.config().is_some_and(|it| it.check_quorum);
     let draft = Draft::new(headline, args)
-        .reason_if(is_reply, REPORT_REPLY_TO_OLD_TERM)
-        .reason_if(is_reply && has_lease, REPORT_LEASE_ONLY_VOTES)
+        .reason_if(is_reply, TOLD_REPLY_TO_OLD_TERM)
+        .reason_if(is_reply && has_lease, TOLD_LEASE_ONLY_VOTES)
         .reason_if(headline != TOLD_DEPOSED, TOLD_DEPOSED_VOTE_WHY);
     Some(action.cover(commits::with_spared_conflict(step, draft, message), is_term_change))
 }

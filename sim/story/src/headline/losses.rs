@@ -51,10 +51,10 @@ pub(super) fn loss(step: &StepContext, message: &MessageView, reason: LossReason
         LossReason::QueueFull => draft.reason(TOLD_LOST_QUEUE),
         LossReason::Dropped => with_contents(draft, message).reason(TOLD_LOST_DROPPED),
         LossReason::Chance if Links::of(&step.lab.links()).is_cut(message.from, message.to) => {
-            draft.reason(REPORT_LOST_ALL)
+            draft.reason(TOLD_LOST_ALL)
         }
         LossReason::Chance if is_partly_lost(step, message) => {
-            with_contents(draft, message).reason(REPORT_LOST_SOME)
+            with_contents(draft, message).reason(TOLD_LOST_SOME)
         }
         LossReason::Chance => with_contents(draft, message).reason(TOLD_LOST_NETWORK),
         LossReason::Unrecorded => draft,
@@ -76,10 +76,10 @@ fn with_contents(draft: Draft, message: &MessageView) -> Draft {
     match (message.kind, message.entries) {
         (MessageType::MsgApp, Some((first, last))) => {
             let args = typed_args![carried = Arg::Indexes(first, last)];
-            draft.with_args(args).at(&[first, last]).reason(REPORT_LOST_ENTRIES)
+            draft.with_args(args).at(&[first, last]).reason(TOLD_LOST_ENTRIES)
         }
         (MessageType::MsgApp, None) => {
-            draft.with_args(typed_args![commit = message.commit]).reason(REPORT_LOST_COMMIT)
+            draft.with_args(typed_args![commit = message.commit]).reason(TOLD_LOST_ONLY_COMMIT)
         }
         _ => draft,
     }

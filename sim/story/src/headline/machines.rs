@@ -44,7 +44,7 @@ pub(super) fn node_fault(step: &StepContext, event: &Event) -> Option<Draft> {
             node_draft(node, TOLD_STALLED)
                 .reason(TOLD_STALLED_WHY)
                 .reason_if(is_synchronous, TOLD_STALLED_BLOCKS)
-                .reason_if(is_synchronous, REPORT_STALLED_SENDS_FIRST)
+                .reason_if(is_synchronous, TOLD_STALLED_SENDS_FIRST)
         }
         MachineEvent::ProcessPaused { node } => {
             node_draft(node, TOLD_PAUSED).reason(TOLD_PAUSED_WHY).reason(TOLD_PAUSED_LEADS)
@@ -67,7 +67,7 @@ pub(super) fn note_crashed_senders(step: &StepContext, reports: &mut [(Rank, Rep
             let about_it = reports.iter_mut().filter(|((start, ..), _)| *start == at);
             if let Some((_, report)) = about_it.min_by_key(|(rank, _)| *rank) {
                 let args = typed_args![sender = message.from];
-                report.add_reason(step, REPORT_SENT_BEFORE_CRASH, args);
+                report.add_reason(step, TOLD_SENT_BEFORE_CRASH, args);
             }
         }
     }
@@ -87,7 +87,7 @@ fn with_risk(step: &StepContext, draft: Draft) -> Draft {
     let index = step.lab.committed().unwrap_or(0);
     let last_committed = step.lab.committed_entry(index);
     let Some(((term, text), informed)) = last_committed.zip(step.best_informed_node()) else {
-        return draft.reason(REPORT_DISK_GONE);
+        return draft.reason(TOLD_DISK_GONE);
     };
     let holders = step.durable_holders(&EntryView {
         index,
@@ -99,7 +99,7 @@ fn with_risk(step: &StepContext, draft: Draft) -> Draft {
     if !step.count_voters(informed, &holders).is_quorum {
         return draft.reason(TOLD_DISK_LOST_WHY);
     }
-    draft.with_args(typed_args![holders]).reason(REPORT_DISK_GONE).reason(REPORT_STILL_ON_QUORUM)
+    draft.with_args(typed_args![holders]).reason(TOLD_DISK_GONE).reason(TOLD_STILL_ON_QUORUM)
 }
 
 /// Describes a panic. A heartbeat causes one only if it commits an entry that the node has lost.
@@ -110,7 +110,7 @@ fn panic_draft(step: &StepContext, action: Action, node: NodeId, reason: &str) -
     match action.message_to(node) {
         Some(message) if message.kind == MessageType::MsgHeartbeat => draft
             .with_args(typed_args![leader = message.from, commit = message.commit])
-            .reason(REPORT_COMMIT_BEYOND_LOG),
+            .reason(TOLD_COMMIT_BEYOND_LOG),
         _ => draft,
     }
 }
@@ -140,8 +140,8 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
         draft
             .with_args(typed_args![snapshot = snapshot.unwrap_or(0), old_commit, commit])
             .reason_if(snapshot.is_some(), TOLD_CRASH_SNAPSHOT)
-            .reason_if(node.host.wal_torn, REPORT_CRASH_TEARS)
-            .reason_if(lowers_commit, REPORT_COMMIT_NOT_SYNCED)
+            .reason_if(node.host.wal_torn, TOLD_CRASH_TEARS)
+            .reason_if(lowers_commit, TOLD_COMMIT_NOT_SYNCED)
             .reason_if(lowers_commit, why_commit_is_lost(step, node, before_crash))
     };
     let was_leader = before_crash.role == StateType::Leader;
@@ -149,7 +149,7 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
         // A trace records no fsyncs, so only the restart shows what the disk has.
         let is_trace = step.lab.recording().is_some();
         let draft = with_damage(if is_trace || node.host.wal_torn {
-            Draft::new(REPORT_CRASHES, args).at(&[node.log.last])
+            Draft::new(TOLD_CRASHES, args).at(&[node.log.last])
         } else {
             draft(TOLD_CRASH_SAFE)
         });
@@ -160,7 +160,7 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
             _ if (node.term, node.vote) == (before_crash.term, before_crash.vote) => {
                 draft.reason(match (node.log.last, node.term) {
                     (0, 0) => TOLD_RESTARTED_EMPTY,
-                    (0, _) => REPORT_CRASH_KEPT_TERM,
+                    (0, _) => TOLD_CRASH_KEPT_TERM,
                     _ => TOLD_CRASH_KEPT,
                 })
             }
@@ -193,7 +193,7 @@ pub(super) fn why_commit_is_lost(step: &StepContext, node: &NodeView, was: &Stat
         || loses_snapshot.is_some()
         || node.host.wal_torn
         || (node.term, node.vote) != (was.term, was.vote);
-    if was_sync_due { REPORT_CRASH_BEFORE_SYNC } else { REPORT_COMMIT_NEEDS_NO_SYNC }
+    if was_sync_due { TOLD_CRASH_BEFORE_SYNC } else { TOLD_COMMIT_NEEDS_NO_SYNC }
 }
 
 /// Adds what follows the crash of the leader `crashed`: another node is the leader already, or a

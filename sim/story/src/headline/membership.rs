@@ -82,7 +82,7 @@ fn change_applied(step: &StepContext, node: NodeId, index: Index, config: &ConfS
     // Only a cluster gives access to the data of an entry.
     let entry = step.lab.cluster().and_then(|cluster| cluster.entry(node, index));
     let draft = match entry {
-        _ if index <= last_bootstrap_index(step) => Draft::new(REPORT_APPLIES_FOUNDERS, args),
+        _ if index <= last_bootstrap_index(step) => Draft::new(TOLD_APPLIES_FOUNDERS, args),
         Some(entry) => Draft::new(TOLD_CHANGE_APPLIED, args)
             .with_args(typed_args![value = Arg::contents(entry)]),
         None => Draft::new(TOLD_CHANGE_APPLIED_AT, args),
@@ -98,7 +98,7 @@ fn change_applied(step: &StepContext, node: NodeId, index: Index, config: &ConfS
         .at(&[index])
         .reason(if is_joint { TOLD_JOINT } else { TOLD_VOTERS })
         .reason_if(is_leader, if is_joint { TOLD_JOINT_WHY } else { TOLD_VOTERS_WHY })
-        .reason_if(is_leader && committed < last, REPORT_NEEDS_NEW_QUORUM)
+        .reason_if(is_leader && committed < last, TOLD_NEEDS_NEW_QUORUM)
         .reason_if(!config.learners.is_empty(), TOLD_LEARNERS)
         .reason_if(is_leader && !is_voter, TOLD_CHANGE_KEEPS_LEADER);
     // A leader sends to its members at once, and no event shows a new member's `Progress`.

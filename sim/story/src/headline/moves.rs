@@ -45,11 +45,11 @@ impl Stage {
         match self {
             Stage::Appended => &[TOLD_IN_MEMORY],
             Stage::Persisted => &[TOLD_ON_DISK, TOLD_ON_DISK_FOLLOWER],
-            Stage::Stored => &[REPORT_IN_STORAGE],
-            Stage::Stable => &[REPORT_LEAVES_UNSTABLE],
+            Stage::Stored => &[TOLD_IN_STORAGE],
+            Stage::Stable => &[TOLD_LEAVES_UNSTABLE],
             Stage::Committed => &[TOLD_LEARNS, TOLD_KNOWS],
             Stage::Executed => &[TOLD_APPLIES],
-            Stage::Applied => &[REPORT_MOVES_APPLIED],
+            Stage::Applied => &[TOLD_MOVES_APPLIED],
         }
     }
 }
@@ -139,8 +139,8 @@ fn draft(step: &StepContext, Move { stage, node, entries }: Move, mut nodes: Vec
             report,
             machine
         ])
-        .reason_if(is_alone && stage == Stage::Stable, REPORT_LEAVES_UNSTABLE_WHY)
-        .reason_if(explains_applied && machine >= last, REPORT_MOVES_APPLIED_WHY)
-        .reason_if(explains_applied && machine < last, REPORT_APPLIED_AHEAD_WHY)
+        .reason_if(is_alone && stage == Stage::Stable, TOLD_LEAVES_UNSTABLE_WHY)
+        .reason_if(explains_applied && machine >= last, TOLD_MOVES_APPLIED_WHY)
+        .reason_if(explains_applied && machine < last, TOLD_APPLIED_AHEAD_WHY)
         .suggest_step(TOLD_FORWARD)
 }

@@ -37,7 +37,7 @@ pub(super) fn of_delivery(step: &StepContext, event: &Event) -> Option<Draft> {
     // `RawNode` returns an error for such a response, before raft looks at its term.
     let is_from_member = is_member(&step.node(message.to)?.config, message.from);
     if message.kind.is_response() && !is_from_member {
-        return Some(delivery.draft(REPORT_SENDER_NOT_MEMBER));
+        return Some(delivery.draft(TOLD_SENDER_NOT_MEMBER));
     }
     // A forwarded request has no term.
     if (1..action.term_before(message.to)?).contains(&message.term) {
@@ -51,14 +51,14 @@ pub(super) fn of_delivery(step: &StepContext, event: &Event) -> Option<Draft> {
         (MsgAppResp, Leader) if !message.reject => Some(delivery.of_acknowledgement(event)),
         (MsgHeartbeatResp, Leader) => Some(delivery.of_heartbeat_response(event)),
         (MsgVoteResp | MsgPreVoteResp, _) if action.tally().is_none() => {
-            Some(delivery.ignored_as(role).reason(REPORT_ONLY_CANDIDATE_COUNTS))
+            Some(delivery.ignored_as(role).reason(TOLD_ONLY_CANDIDATE_COUNTS))
         }
         (MsgAppResp | MsgHeartbeatResp, Follower | Candidate | PreCandidate) => {
-            Some(delivery.ignored_as(role).reason(REPORT_ONLY_LEADER_HANDLES))
+            Some(delivery.ignored_as(role).reason(TOLD_ONLY_LEADER_HANDLES))
         }
         (MsgApp | MsgHeartbeat | MsgSnap | MsgTimeoutNow, Leader)
         | (MsgReadIndexResp, Leader | Candidate | PreCandidate) => {
-            Some(delivery.ignored_as(role).reason(REPORT_ONLY_FOLLOWER_HANDLES))
+            Some(delivery.ignored_as(role).reason(TOLD_ONLY_FOLLOWER_HANDLES))
         }
         (MsgTransferLeader | MsgReadIndex, Candidate | PreCandidate) => {
             Some(delivery.ignored_as(role))
@@ -81,7 +81,7 @@ impl Delivery<'_> {
 
     fn ignored_as(&self, role: StateType) -> Draft {
         let role = Localized(vocabulary::role_phrase(role));
-        self.draft(REPORT_WRONG_ROLE).with_args(typed_args![role])
+        self.draft(TOLD_WRONG_ROLE).with_args(typed_args![role])
     }
 
     fn of_append(&self, event: &Event) -> Option<Draft> {
@@ -97,16 +97,16 @@ impl Delivery<'_> {
             _ => None,
         });
         let (headline, (first, end)) = match (appended, message.entries) {
-            (Some(range), _) => (REPORT_APPEND_EXTENDS, range),
-            (None, Some(range)) => (REPORT_APPEND_KNOWN, range),
-            (None, None) => (REPORT_APPEND_EMPTY, (message.index, message.index)),
+            (Some(range), _) => (TOLD_APPEND_EXTENDS, range),
+            (None, Some(range)) => (TOLD_APPEND_KNOWN, range),
+            (None, None) => (TOLD_APPEND_EMPTY, (message.index, message.index)),
         };
         let last = self.action.last_index(node)?;
         let args = typed_args![carried = Indexes(first, end), end, last];
         let draft = self.draft(headline).with_args(args).at(&[first, end, last]);
         Some(commits::with_lower_commit(
             self.step,
-            draft.reason(REPORT_KEEPS_LATER),
+            draft.reason(TOLD_KEEPS_LATER),
             self.action,
             node,
         ))
@@ -114,10 +114,10 @@ impl Delivery<'_> {
 
     fn of_heartbeat(&self) -> Option<Draft> {
         let committed = self.action.committed_before(self.message.to)?;
-        let draft = self.draft(REPORT_HEARTBEAT_RESETS).with_args(typed_args![committed]);
+        let draft = self.draft(TOLD_HEARTBEAT_RESETS).with_args(typed_args![committed]);
         Some(commits::with_spared_conflict(
             self.step,
-            draft.reason(REPORT_COMMIT_STAYS),
+            draft.reason(TOLD_COMMIT_STAYS),
             self.message,
         ))
     }
@@ -126,12 +126,12 @@ impl Delivery<'_> {
     fn of_acknowledgement(&self, event: &Event) -> Draft {
         let MessageView { from, to, .. } = *self.message;
         let Some((before, after)) = self.action.progress(event, to, from) else {
-            return self.draft(REPORT_PEER_ACTIVE);
+            return self.draft(TOLD_PEER_ACTIVE);
         };
         let draft = match () {
-            () if before.matched < after.matched => self.draft(REPORT_MATCH_RAISED),
-            () if before.state != after.state => self.draft(REPORT_PROBE_CONFIRMED),
-            () => self.draft(REPORT_MATCH_UNCHANGED).reason(REPORT_NOT_COUNTED_AGAIN),
+            () if before.matched < after.matched => self.draft(TOLD_MATCH_RAISED),
+            () if before.state != after.state => self.draft(TOLD_PROBE_CONFIRMED),
+            () => self.draft(TOLD_MATCH_UNCHANGED).reason(TOLD_NOT_COUNTED_AGAIN),
         };
         draft.with_args(typed_args![matched = before.matched])
     }
@@ -140,16 +140,16 @@ impl Delivery<'_> {
         let MessageView { from, to, .. } = *self.message;
         let is_resumed = |it: &Event| matches!(it, Event::Log(LogEvent::Resumed { .. }));
         let sends = self.action.events.iter().any(is_resumed);
-        let draft = self.draft(if sends { REPORT_PROMPTS_RETRY } else { REPORT_PEER_ACTIVE });
+        let draft = self.draft(if sends { TOLD_PROMPTS_RETRY } else { TOLD_PEER_ACTIVE });
         let rows = self.action.progress(event, to, from);
         let (Some((row, _)), Some(last)) = (rows, self.action.last_index(to)) else {
             return draft;
         };
         let draft = draft.with_args(typed_args![matched = row.matched, last]).at(&[last]);
         match row.state {
-            _ if sends => draft.reason(REPORT_ACKNOWLEDGED_ONLY).reason(REPORT_NO_RETRY_TIMER),
-            ProgressState::Snapshot => draft.reason(REPORT_AWAITS_SNAPSHOT),
-            ProgressState::Probe | ProgressState::Replicate => draft.reason(REPORT_NOTHING_TO_SEND),
+            _ if sends => draft.reason(TOLD_ACKNOWLEDGED_ONLY).reason(TOLD_NO_RETRY_TIMER),
+            ProgressState::Snapshot => draft.reason(TOLD_AWAITS_SNAPSHOT),
+            ProgressState::Probe | ProgressState::Replicate => draft.reason(TOLD_NOTHING_TO_SEND),
         }
     }
 }

@@ -124,8 +124,8 @@ pub(super) fn unreachable_reported(step: &StepContext, event: &Event) -> Option<
     let draft = match rows.filter(|(before, after)| before.state != after.state) {
         Some(_) if node == peer => draft,
         Some(_) if step.depth == Depth::Etcd => return None,
-        Some((_, after)) => with_values(draft, node, after).reason(REPORT_UNREACHABLE_CHECKS),
-        None => draft.reason(REPORT_UNREACHABLE_IGNORED),
+        Some((_, after)) => with_values(draft, node, after).reason(TOLD_UNREACHABLE_CHECKS),
+        None => draft.reason(TOLD_UNREACHABLE_IGNORED),
     };
     is_command.then_some(draft)
 }
@@ -137,7 +137,7 @@ fn snapshot_unnecessary(event: &Event) -> Option<Draft> {
     };
     ((before.state, after.state) == (Snapshot, Replicate)).then(|| {
         let args = typed_args![pending = before.pending_snapshot];
-        with_values(Draft::new(REPORT_SNAPSHOT_UNNECESSARY, args), *leader, after)
+        with_values(Draft::new(TOLD_SNAPSHOT_UNNECESSARY, args), *leader, after)
     })
 }
 
@@ -153,7 +153,7 @@ pub(super) fn with_reaction_to_rejection(
     let rows = Action::containing(step, event).progress(event, leader, follower);
     let was_replicating = rows.is_some_and(|(before, _)| before.state == Replicate);
     if was_replicating && step.depth == Depth::Etcd {
-        return draft.first_reason(REPORT_FIRST_ENTERS_PROBE);
+        return draft.first_reason(TOLD_FIRST_ENTERS_PROBE);
     }
     draft
 }
@@ -184,7 +184,7 @@ fn prompted_before_stepping_down(
 ) -> Draft {
     let message = message_name(step, MessageType::MsgHeartbeatResp);
     let args = typed_args![leader, node = follower, message];
-    let draft = Draft::new(REPORT_HEARTBEAT_PROMPTS, args);
+    let draft = Draft::new(TOLD_HEARTBEAT_PROMPTS, args);
     let view = step.node_before(leader);
     let mut rows = view.iter().flat_map(|view| &view.progress);
     let Some(row) = rows.find(|row| row.follower == follower) else {
@@ -213,25 +213,25 @@ fn reaction(
         (News::Acceptance, Probe) if has_new_state => {
             Draft::new(TOLD_REPLICATES, &[]).reason(TOLD_REPLICATES_WHY)
         }
-        (News::Acceptance, Snapshot) if has_new_state => draft(REPORT_SNAPSHOT_ACKNOWLEDGED)
+        (News::Acceptance, Snapshot) if has_new_state => draft(TOLD_SNAPSHOT_ACKNOWLEDGED)
             .with_args(typed_args![pending = before.pending_snapshot])
-            .reason_if(after.state == Replicate, REPORT_SNAPSHOT_UNNECESSARY),
-        (News::Rejection, Replicate) => draft(REPORT_ENTERS_PROBE),
+            .reason_if(after.state == Replicate, TOLD_SNAPSHOT_UNNECESSARY),
+        (News::Rejection, Replicate) => draft(TOLD_ENTERS_PROBE),
         (News::Unreachable, Replicate) => {
             Draft::new(TOLD_UNREACHABLE, &[]).reason(TOLD_UNREACHABLE_WHY)
         }
         (News::SnapshotArrived, Snapshot) => {
-            draft(REPORT_SNAPSHOT_ARRIVED).reason(REPORT_SNAPSHOT_ARRIVED_WHY)
+            draft(TOLD_SNAPSHOT_ARRIVED).reason(TOLD_SNAPSHOT_ARRIVED_WHY)
         }
         (_, Snapshot) => return None,
         (News::Acceptance, _) if after.matched == before.matched => return None,
         (News::Acceptance, _) if stays_paused(before, after) && before.next < after.next => {
-            draft(REPORT_REFILLS)
+            draft(TOLD_REFILLS)
         }
         (News::Acceptance | News::HeartbeatResponse, _) if before.paused && !after.paused => {
-            draft(REPORT_RESUMES)
+            draft(TOLD_RESUMES)
         }
-        (News::HeartbeatResponse, _) if is_prompted => draft(REPORT_HEARTBEAT_PROMPTS),
+        (News::HeartbeatResponse, _) if is_prompted => draft(TOLD_HEARTBEAT_PROMPTS),
         _ => return None,
     })
 }
@@ -248,14 +248,14 @@ fn with_prompted_append(
     let draft = draft
         .with_args(typed_args![last, first = before.next, index = before.next - 1])
         .at(&[before.next - 1, last])
-        .reason(REPORT_MATCH_BEHIND);
+        .reason(TOLD_MATCH_BEHIND);
     let has_entries = if after.state == Probe { after.paused } else { after.next > before.next };
     match (after.state, stays_paused(before, after)) {
         (Snapshot, _) => draft,
-        (Probe, true) => draft.reason(REPORT_STILL_PROBING),
-        (Replicate, true) if !has_entries => draft.reason(REPORT_STILL_FULL),
-        _ if has_entries => with_pause(draft.reason(REPORT_SENDS_FROM), after),
-        _ => with_pause(draft.reason(REPORT_SENDS_EMPTY), after),
+        (Probe, true) => draft.reason(TOLD_STILL_PROBING),
+        (Replicate, true) if !has_entries => draft.reason(TOLD_STILL_FULL),
+        _ if has_entries => with_pause(draft.reason(TOLD_SENDS_FROM), after),
+        _ => with_pause(draft.reason(TOLD_SENDS_EMPTY), after),
     }
 }
 
@@ -264,8 +264,8 @@ fn pause_key(progress: &ProgressView) -> Key {
     let inflights = &progress.inflights;
     let has_free_slot = (inflights.slots.len() as u64) < inflights.limit;
     match progress.state {
-        Probe => REPORT_PROBE_PAUSES,
-        _ if has_free_slot && inflights.bytes > 0 => REPORT_WINDOW_BYTES,
+        Probe => TOLD_PROBE_PAUSES,
+        _ if has_free_slot && inflights.bytes > 0 => TOLD_WINDOW_BYTES,
         _ => TOLD_WINDOW,
     }
 }
@@ -273,7 +273,7 @@ fn pause_key(progress: &ProgressView) -> Key {
 /// Adds that sending has paused the `Progress`, if it has.
 fn with_pause(draft: Draft, progress: &ProgressView) -> Draft {
     match progress.state {
-        Probe => draft.reason_if(progress.paused, REPORT_PROBE_PAUSES_AGAIN),
+        Probe => draft.reason_if(progress.paused, TOLD_PROBE_PAUSES_AGAIN),
         Replicate => draft.reason_if(progress.paused, pause_key(progress)),
         Snapshot => draft,
     }
@@ -286,8 +286,8 @@ fn pause_draft(progress: &ProgressView) -> Option<Draft> {
     }
     Some(match pause_key(progress) {
         TOLD_WINDOW => Draft::new(TOLD_WINDOW, &[]).reason(TOLD_WINDOW_WHY),
-        key if progress.state == Probe => Draft::new(key, &[]).reason(REPORT_HEARTBEAT_KEEPS_PAUSE),
-        key => Draft::new(key, &[]).reason(REPORT_WINDOW_BYTES_WHY),
+        key if progress.state == Probe => Draft::new(key, &[]).reason(TOLD_HEARTBEAT_KEEPS_PAUSE),
+        key => Draft::new(key, &[]).reason(TOLD_WINDOW_BYTES_WHY),
     })
 }
 
@@ -300,9 +300,9 @@ pub(super) fn with_paused_followers<'a>(
     rows: impl Iterator<Item = &'a ProgressView> + Clone,
 ) -> Draft {
     for (state, fact, key) in [
-        (Probe, fact::probed, REPORT_PAUSED_PROBING),
-        (Replicate, fact::full, REPORT_PAUSED_FULL),
-        (Snapshot, fact::restoring, REPORT_PAUSED_SNAPSHOT),
+        (Probe, fact::probed, TOLD_PAUSED_PROBING),
+        (Replicate, fact::full, TOLD_PAUSED_FULL),
+        (Snapshot, fact::restoring, TOLD_PAUSED_SNAPSHOT),
     ] {
         let paused = rows.clone().filter(|row| row.paused && row.state == state);
         let followers: Vec<_> = paused.map(|row| row.follower).collect();
@@ -318,7 +318,7 @@ pub(super) fn with_paused_followers<'a>(
     }
     let queued_count = queued.len();
     queued.dedup();
-    draft.with_args(typed_args![queued, queued_count]).etcd_reason(step, REPORT_ALREADY_QUEUED)
+    draft.with_args(typed_args![queued, queued_count]).etcd_reason(step, TOLD_ALREADY_QUEUED)
 }
 
 /// Iterates over each `MsgApp` for `follower` that waits for the leader's next `Ready` or in its
@@ -349,7 +349,7 @@ pub(super) fn with_full_window(draft: Draft, unsent: Option<(Index, Index)>) -> 
     let Some((first, last)) = unsent else {
         return draft;
     };
-    draft.with_args(typed_args![unsent = Indexes(first, last)]).reason(REPORT_WINDOW_HOLDS_BACK)
+    draft.with_args(typed_args![unsent = Indexes(first, last)]).reason(TOLD_WINDOW_HOLDS_BACK)
 }
 
 /// Iterates over the `Progress` of each member as `leader` had it when `action` started.

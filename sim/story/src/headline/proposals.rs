@@ -83,7 +83,7 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
                 .with_args(typed_args![peer])
                 .about(&[node, view.lead, peer])
                 .reason(if_dropped)
-                .reason_if(headline == TOLD_REFUSED, REPORT_REPLACE_LEADER),
+                .reason_if(headline == TOLD_REFUSED, TOLD_REPLACE_LEADER),
         ),
         None if !step.lab.outgoing(node).iter().any(is_forwarded) => None,
         None => Some(
@@ -164,7 +164,7 @@ fn with_outlook(step: &StepContext, draft: Draft, leader: &NodeView, usual: Key)
             .with_args(typed_args![nodes, absent, absent_count])
             .with_count(working)
             .reason(TOLD_TAKES_STALLED)
-            .reason_if(absent_count > 0, REPORT_ALSO_ABSENT)
+            .reason_if(absent_count > 0, TOLD_ALSO_ABSENT)
     } else {
         let draft = draft.reason(usual);
         match draft.headline {

@@ -59,7 +59,7 @@ pub(super) fn conflict_truncated(step: &StepContext, event: &Event) -> Option<Dr
     let headline = if is_conflict { TOLD_DROPS } else { TOLD_DROPS_UNCHECKED };
     Some(
         draft(step, headline, args)
-            .reason_if(was_on_majority(step, *node, removed), REPORT_MAJORITY_OVERWRITTEN)
+            .reason_if(was_on_majority(step, *node, removed), TOLD_MAJORITY_OVERWRITTEN)
             .first_true_reason(&reason)
             .reason_if(is_conflict && is_first_try, TOLD_DROPS_WITHOUT_BACKOFF),
     )
@@ -88,13 +88,12 @@ pub(super) fn probe_sent(step: &StepContext, event: &Event) -> Option<Draft> {
         .suggest_step(TOLD_FORWARD);
     if let Some((first, last)) = message.entries {
         let carried = Arg::Indexes(first, last);
-        draft =
-            draft.with_args(typed_args![carried]).at(&[first, last]).reason(REPORT_PROBE_CARRIES);
+        draft = draft.with_args(typed_args![carried]).at(&[first, last]).reason(TOLD_PROBE_CARRIES);
     }
     Some(match row {
         // A leader queues no `MsgApp` while a snapshot is pending.
-        Some(row) if row.state == ProgressState::Snapshot => draft.reason(REPORT_QUEUED_EARLIER),
-        Some(row) if row.next < next => draft.reason(REPORT_QUEUED_BEFORE_BACKOFF),
+        Some(row) if row.state == ProgressState::Snapshot => draft.reason(TOLD_QUEUED_EARLIER),
+        Some(row) if row.next < next => draft.reason(TOLD_QUEUED_BEFORE_BACKOFF),
         _ => draft
             .reason_if(row.is_some_and(|it| it.next == next), TOLD_PROBE_BEFORE_NEXT)
             .reason(TOLD_PROBE_WHY),
@@ -148,13 +147,13 @@ pub(super) fn append_rejected(step: &StepContext, event: &Event) -> Option<Draft
     let mut draft = rejection(step, event)?;
     if let Some((first, last)) = append.and_then(|it| lost_before(step, event, it)) {
         let carried = Arg::Indexes(first, last);
-        draft = draft.with_args(typed_args![carried]).first_reason(REPORT_REJECTS_AFTER_LOSS);
+        draft = draft.with_args(typed_args![carried]).first_reason(TOLD_REJECTS_AFTER_LOSS);
     }
     draft.reasons.extend(hint_sentence(step, event).map(|it| vec![it]));
     Some(
         draft
             .reason_if(is_held_back, TOLD_REJECTION_WAITS)
-            .reason_if(is_empty, REPORT_REJECTED_EMPTY)
+            .reason_if(is_empty, TOLD_REJECTED_EMPTY)
             .suggest_step(TOLD_FORWARD),
     )
 }
@@ -208,7 +207,7 @@ pub(super) fn rejection(step: &StepContext, event: &Event) -> Option<Draft> {
 
 /// Describes the hint of a rejection by itself.
 pub(super) fn hint(step: &StepContext, event: &Event) -> Option<Draft> {
-    let mut draft = Draft::new(REPORT_FOLLOW_HINT, &rejection(step, event)?.args);
+    let mut draft = Draft::new(TOLD_FOLLOW_HINT, &rejection(step, event)?.args);
     draft.reasons.extend(hint_sentence(step, event).map(|it| vec![it]));
     Some(draft)
 }
@@ -244,7 +243,7 @@ pub(super) fn old_append(step: &StepContext, event: &Event) -> Option<Draft> {
     is_handled.then(|| {
         let (node, leader) = (message.to, message.from);
         let args = typed_args![node, leader, index = message.index, committed];
-        draft(step, REPORT_OLD_APPEND, args).at(&[message.index]).reason(REPORT_OLD_APPEND_WHY)
+        draft(step, TOLD_OLD_APPEND, args).at(&[message.index]).reason(TOLD_OLD_APPEND_WHY)
     })
 }
 
@@ -268,7 +267,7 @@ pub(super) fn rejection_sent(step: &StepContext, event: &Event) -> Option<Draft>
     };
     let reason = match (message.reject_hint, message.log_term) {
         (0, 0) if step.lab.probe() == ProbeStrategy::Decrement => TOLD_REJECTION_NO_HINT,
-        (0, 0) => REPORT_HINT_ZERO,
+        (0, 0) => TOLD_HINT_ZERO,
         (_, 0) => TOLD_REJECTION_HINT_INDEX,
         _ => TOLD_REJECTION_HINT,
     };
@@ -318,7 +317,7 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
         BackoffCase::ToMatch => TOLD_BACK_SURE_WHY,
         BackoffCase::AboveMatch => TOLD_BACK_LIMITED,
         BackoffCase::Decrement => TOLD_BACK_ONE_PAPER,
-        BackoffCase::ToStart => REPORT_BACK_TO_START,
+        BackoffCase::ToStart => TOLD_BACK_TO_START,
         BackoffCase::ByOne => TOLD_BACK_ONE_WHY,
         BackoffCase::Searched => TOLD_BACK_SEARCHED,
         BackoffCase::ToHint => TOLD_BACK_HINT,
@@ -331,7 +330,7 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
     };
     // `Next` moves in this state too, but the leader sends no probe.
     if *state == ProgressState::Snapshot {
-        return Some(draft(headline).reason(REPORT_STALE_DURING_SNAPSHOT));
+        return Some(draft(headline).reason(TOLD_STALE_DURING_SNAPSHOT));
     }
     // A snapshot moves `Next` again in the same call, so the diagram never shows `next_after`.
     let is_snapshot = |line: &RaftEvent| matches!(line, RaftEvent::SentSnapshot { .. });
@@ -347,7 +346,7 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
             .reason_if(next_after < first_index, TOLD_BACK_SNAPSHOT_WHY)
             .reason(TOLD_NEEDS_SNAPSHOT_MOVES);
         let draft = progress::with_reaction_to_rejection(step, event, draft, *leader, *follower);
-        return Some(draft.etcd_reason(step, REPORT_ENTERS_SNAPSHOT));
+        return Some(draft.etcd_reason(step, TOLD_ENTERS_SNAPSHOT));
     }
     // Unless it loses data, a follower never rejects an index that it has acknowledged.
     let rows = Action::containing(step, event).progress(event, *leader, *follower);
@@ -357,9 +356,9 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
     Some(
         draft(headline)
             .reason(reason)
-            .reason_if(headline == TOLD_BACK && step.depth == Depth::Paper, REPORT_PAPER_BY_ONE)
-            .reason_if(case == BackoffCase::ToStart && is_empty, REPORT_LOG_EMPTY)
-            .reason_if(is_late, REPORT_LATE_REJECTION)
+            .reason_if(headline == TOLD_BACK && step.depth == Depth::Paper, TOLD_PAPER_BY_ONE)
+            .reason_if(case == BackoffCase::ToStart && is_empty, TOLD_LOG_EMPTY)
+            .reason_if(is_late, TOLD_LATE_REJECTION)
             .suggest_step(if is_next { TOLD_BACK_NEXT } else { TOLD_FORWARD }),
     )
 }
@@ -376,6 +375,6 @@ fn why_stale(state: ProgressState) -> Key {
     match state {
         ProgressState::Probe => TOLD_BACK_STALE_WHY,
         ProgressState::Replicate => TOLD_BACK_STALE_MATCHED,
-        ProgressState::Snapshot => REPORT_STALE_DURING_SNAPSHOT,
+        ProgressState::Snapshot => TOLD_STALE_DURING_SNAPSHOT,
     }
 }

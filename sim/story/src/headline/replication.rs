@@ -47,7 +47,7 @@ pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Dr
             let draft = Draft::new(headline, args).suggest_step(TOLD_FORWARD);
             // The current configuration might not be the one that committed the entry.
             if step.is_committed(&entry) {
-                let reasons = [REPORT_ALREADY_COMMITTED, REPORT_ALREADY_ON_QUORUM];
+                let reasons = [TOLD_ALREADY_COMMITTED, TOLD_ALREADY_ON_QUORUM];
                 return Some(draft.first_true_reason(&reasons));
             }
             let counter = step.best_informed_node()?;
@@ -58,7 +58,7 @@ pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Dr
             let draft = if is_leader {
                 draft.first_true_reason(&[TOLD_ON_DISK_LEADER, TOLD_COUNT_DISKS])
             } else {
-                draft.reason_if(is_learner, REPORT_LEARNER_COPY).reason(TOLD_COUNT_DISKS)
+                draft.reason_if(is_learner, TOLD_LEARNER_COPY).reason(TOLD_COUNT_DISKS)
             };
             match step.leaders().first() {
                 Some(leader) if step.durability_on(leader, &entry).is_some() => {
@@ -73,9 +73,7 @@ pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Dr
             if !storage.stale.is_empty() || view.log.first > range.0 {
                 return None;
             }
-            Draft::new(REPORT_IN_STORAGE, args)
-                .reason(REPORT_IN_STORAGE_WHY)
-                .suggest_step(TOLD_FORWARD)
+            Draft::new(TOLD_IN_STORAGE, args).reason(TOLD_IN_STORAGE_WHY).suggest_step(TOLD_FORWARD)
         }
         _ => return None,
     })
@@ -153,9 +151,9 @@ pub(super) fn entries_sent(step: &StepContext, event: &Event) -> Option<Draft> {
     let mut draft = Draft::new(TOLD_SENDS, args)
         .with_receivers(others.len())
         .covering(step, &is_included)
-        .reason_if(batch.messages > 1, REPORT_SENDS_SEVERAL)
-        .reason(REPORT_SENDS_DUPLICATE)
-        .reason_if(is_before_own_fsync, REPORT_SENDS_BEFORE_FSYNC);
+        .reason_if(batch.messages > 1, TOLD_SENDS_SEVERAL)
+        .reason(TOLD_SENDS_DUPLICATE)
+        .reason_if(is_before_own_fsync, TOLD_SENDS_BEFORE_FSYNC);
     if step.is_rendered {
         // The headline says that the entries are sent, so it is about a copy that was not lost.
         let in_flight = step.lab.messages();
@@ -211,7 +209,7 @@ pub(super) fn entry_acknowledged(step: &StepContext, event: &Event) -> Option<Dr
         return Some(draft);
     }
     let is_learner = view.config.learners.contains(follower);
-    let draft = draft.reason_if(is_learner, REPORT_LEARNER_COPY).reason(TOLD_CONFIRMED_WHY);
+    let draft = draft.reason_if(is_learner, TOLD_LEARNER_COPY).reason(TOLD_CONFIRMED_WHY);
     Some(commits::with_own_term_rule(draft, view, &step.entry_at(*leader, after.matched)?))
 }
 
@@ -233,7 +231,7 @@ pub(super) fn early_acknowledgement(step: &StepContext, event: &Event) -> Option
     let entry = step.entry_at(message.from, message.index)?;
     (entry.term <= message.term).then(|| {
         let args = typed_args![node = message.from, value = Arg::entry(&entry)];
-        Draft::new(REPORT_EARLY_ACKNOWLEDGEMENT, args)
+        Draft::new(TOLD_EARLY_ACKNOWLEDGEMENT, args)
     })
 }
 
@@ -243,7 +241,7 @@ pub(super) fn old_write_ignored(_: &StepContext, event: &Event) -> Option<Draft>
         return None;
     };
     let args = typed_args![node = id, term, earlier_term = msg_term];
-    Some(Draft::new(REPORT_OLD_WRITE, args).reason(REPORT_OLD_WRITE_WHY))
+    Some(Draft::new(TOLD_OLD_WRITE, args).reason(TOLD_OLD_WRITE_WHY))
 }
 
 /// Returns whether a `MsgApp` from `leader` to `follower`, or its response, is yet to be handled.

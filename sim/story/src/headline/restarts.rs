@@ -15,10 +15,10 @@ pub(super) fn restart_draft(step: &StepContext, node: &NodeView, commit: Index) 
     let last = node.log.last;
     if has_bootstrapped(step, node) {
         let has_crashed = step.lab.cluster().is_some_and(|it| it.replay(node.id).is_some());
-        return Draft::new(REPORT_BOOTSTRAPS, typed_args![node = node.id, last])
+        return Draft::new(TOLD_BOOTSTRAPS, typed_args![node = node.id, last])
             .at(&[1, last])
-            .reason_if(has_crashed, REPORT_BOOTSTRAPS_AGAIN)
-            .reason(REPORT_BOOTSTRAPS_WHY);
+            .reason_if(has_crashed, TOLD_BOOTSTRAPS_AGAIN)
+            .reason(TOLD_BOOTSTRAPS_WHY);
     }
     let known = step.lab.committed().unwrap_or(0).min(last);
     let value = Arg::entry_at(step, node.id, known);
@@ -30,18 +30,18 @@ pub(super) fn restart_draft(step: &StepContext, node: &NodeView, commit: Index) 
         let draft = with_snapshot(step, Draft::new(TOLD_RESTARTED, args), node);
         draft.reason(match (last, node.term) {
             (0, 0) => TOLD_RESTARTED_EMPTY,
-            _ if last < node.log.first => REPORT_RESTART_WITHOUT_LOG,
+            _ if last < node.log.first => TOLD_RESTART_WITHOUT_LOG,
             _ => TOLD_RESTARTED_WHY,
         })
     };
     let draft = with_revived_entries(step, draft, node).at(&[last]);
     let forgotten: &[Key] = if known > node.log.committed {
-        &[REPORT_COMMIT_FORGOTTEN, TOLD_RESTARTED_FORGOT]
+        &[TOLD_COMMIT_FORGOTTEN, TOLD_RESTARTED_FORGOT]
     } else {
-        &[REPORT_COMMIT_FORGOTTEN]
+        &[TOLD_COMMIT_FORGOTTEN]
     };
     let has_lost_state = step.lab.cluster().is_some_and(|it| it.applied_before_crash(node.id) > 0);
-    let draft = draft.reason_if(has_lost_state && node.log.machine == 0, REPORT_STARTS_EMPTY);
+    let draft = draft.reason_if(has_lost_state && node.log.machine == 0, TOLD_STARTS_EMPTY);
     let draft = with_commit_at_crash(step, draft, node).first_true_reason(forgotten);
     with_lost_term(step, with_changed_config(step, draft, node), node)
 }
@@ -57,14 +57,14 @@ pub(super) fn with_revived_entries(step: &StepContext, draft: Draft, node: &Node
         return draft;
     };
     let revived = Arg::Indexes(first, node.log.last);
-    draft.with_args(typed_args![revived]).reason(REPORT_ENTRIES_BACK)
+    draft.with_args(typed_args![revived]).reason(TOLD_ENTRIES_BACK)
 }
 
 /// Adds the snapshot that a restart restores, if there is one.
 pub(super) fn with_snapshot(step: &StepContext, draft: Draft, node: &NodeView) -> Draft {
     let replay = step.lab.cluster().and_then(|it| it.replay(node.id));
     let snapshot = replay.map_or(0, |replay| replay.snapshot.index);
-    draft.with_args(typed_args![snapshot]).reason_if(snapshot > 0, REPORT_RESTART_SNAPSHOT)
+    draft.with_args(typed_args![snapshot]).reason_if(snapshot > 0, TOLD_RESTART_SNAPSHOT)
 }
 
 /// Adds the argument `old_commit`. It is 0 if the node has lost more than its memory.
@@ -86,9 +86,9 @@ fn with_changed_config(step: &StepContext, draft: Draft, node: &NodeView) -> Dra
             config = Arg::Config(Box::new(node.config.clone())),
             old_config = Arg::Config(Box::new(before.clone()))
         ])
-        .reason(REPORT_RESTART_CONFIG)
-        .reason_if(!was_voter && voters(node).contains(&node.id), REPORT_VOTER_AGAIN)
-        .reason(REPORT_RESTART_CONFIG_WHY)
+        .reason(TOLD_RESTART_CONFIG)
+        .reason_if(!was_voter && voters(node).contains(&node.id), TOLD_VOTER_AGAIN)
+        .reason(TOLD_RESTART_CONFIG_WHY)
 }
 
 /// Adds a term and a vote that the crash has lost. The simulator reports such a loss at the crash,
@@ -104,6 +104,6 @@ fn with_lost_term(step: &StepContext, draft: Draft, node: &NodeView) -> Draft {
             term = node.term,
             candidate = before.vote
         ])
-        .reason(REPORT_TERM_LOST)
-        .reason_if(before.vote != 0, REPORT_VOTE_LOST)
+        .reason(TOLD_TERM_LOST)
+        .reason_if(before.vote != 0, TOLD_VOTE_LOST)
 }

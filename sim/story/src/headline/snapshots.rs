@@ -43,8 +43,8 @@ pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft>
             Draft::new(TOLD_SNAPSHOT_SENT, args)
                 .about(&[node, leader])
                 .at(&[index])
-                .reason_if(is_fresh, REPORT_SNAPSHOT_REFRESHED)
-                .reason_if(keeps_next && step.depth == Depth::Etcd, REPORT_SNAPSHOT_KEEPS_NEXT)
+                .reason_if(is_fresh, TOLD_SNAPSHOT_REFRESHED)
+                .reason_if(keeps_next && step.depth == Depth::Etcd, TOLD_SNAPSHOT_KEEPS_NEXT)
                 .suggest_step(TOLD_FORWARD)
         }
         Event::Log(LogEvent::SnapshotInstalled { node, index, .. }) => {
@@ -57,7 +57,7 @@ pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft>
         }
         Event::Node(NodeEvent::StageDone { node, stage: HostStage::Apply, work }) => {
             let index = work.snapshot?;
-            Draft::new(REPORT_SNAPSHOT_APPLIED, typed_args![node, index]).at(&[index])
+            Draft::new(TOLD_SNAPSHOT_APPLIED, typed_args![node, index]).at(&[index])
         }
         Event::Log(LogEvent::SnapshotTaken { node, index, .. }) => {
             Draft::new(TOLD_SNAPSHOT, typed_args![node, index]).at(&[*index])
@@ -85,9 +85,9 @@ fn compacted(step: &StepContext, node: &NodeView, first: Index, last: Index) -> 
     let entries = Arg::Indexes(first, last);
     let args = typed_args![node = node.id, entries];
     if start.is_none() {
-        return Draft::new(REPORT_COMPACTION_STARTS, args)
+        return Draft::new(TOLD_COMPACTION_STARTS, args)
             .at(&[first, last])
-            .reason(REPORT_COMPACTION_STARTS_WHY);
+            .reason(TOLD_COMPACTION_STARTS_WHY);
     }
     let draft = Draft::new(TOLD_COMPACTED, args).at(&[first, last]);
     let stored = node.host.snapshots.iter().map(|file| file.index);
@@ -98,8 +98,8 @@ fn compacted(step: &StepContext, node: &NodeView, first: Index, last: Index) -> 
     let draft =
         draft.with_args(typed_args![index, kept = Arg::Indexes(last + 1, index)]).at(&[index]);
     draft.reason(match cluster.config().snapshot_keep {
-        kept @ 1.. if last + kept == index => REPORT_COMPACTION_KEEPS,
-        _ => REPORT_COMPACTION_COVERED,
+        kept @ 1.. if last + kept == index => TOLD_COMPACTION_KEEPS,
+        _ => TOLD_COMPACTION_COVERED,
     })
 }
 
@@ -128,8 +128,8 @@ fn restored(action: Action, node: NodeId, index: Index) -> Draft {
     let tail = Arg::Indexes(first.max(index + 1), last);
     draft
         .with_args(typed_args![discarded = Arg::Indexes(first, last), tail])
-        .reason(REPORT_SNAPSHOT_DISCARDS)
-        .reason_if(last > index, REPORT_SNAPSHOT_DISCARDS_TAIL)
+        .reason(TOLD_SNAPSHOT_DISCARDS)
+        .reason_if(last > index, TOLD_SNAPSHOT_DISCARDS_TAIL)
 }
 
 /// Describes what raft on `node` decided about sending or ignoring a snapshot.
@@ -148,7 +148,7 @@ fn decision(step: &StepContext, node: NodeId, line: &RaftEvent) -> Option<Draft>
                 .about(&[*to, node])
                 .reason_if(progress.next < *first_index, TOLD_NEEDS_SNAPSHOT_WHY)
                 .reason(TOLD_NEEDS_SNAPSHOT_MOVES)
-                .etcd_reason(step, REPORT_ENTERS_SNAPSHOT)
+                .etcd_reason(step, TOLD_ENTERS_SNAPSHOT)
         }
         RaftEvent::SnapshotToInactive { to } => {
             let args = typed_args![leader = node, node = to];

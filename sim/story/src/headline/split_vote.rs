@@ -40,14 +40,14 @@ fn describe(step: &StepContext, split: &SplitVote) -> Draft {
     let nodes = Vec::from_iter(split.candidates.iter().map(|(candidate, _)| candidate.id));
     let draft = match &split.candidates[..] {
         [(a, of_a), (b, of_b)] if of_a.len() == of_b.len() => {
-            Draft::new(REPORT_SPLIT_VOTE_EVEN, typed_args![a = a.id, b = b.id])
+            Draft::new(TOLD_SPLIT_VOTE_EVEN, typed_args![a = a.id, b = b.id])
         }
         candidates => {
             let counts = candidates.iter().map(|(candidate, votes)| {
                 format!("{} ({})", format::node(candidate.id), votes.len())
             });
             let values = Arg::Text(Vec::from_iter(counts).join(", "));
-            Draft::new(REPORT_SPLIT_VOTE, typed_args![values])
+            Draft::new(TOLD_SPLIT_VOTE, typed_args![values])
         }
     };
     let (first, votes) = &split.candidates[0];
@@ -56,7 +56,7 @@ fn describe(step: &StepContext, split: &SplitVote) -> Draft {
         .with_args(typed_args![term = split.term, nodes = nodes.clone()])
         .with_count(step.count_voters(first, votes))
         .about(&nodes)
-        .reason(REPORT_SPLIT_VOTE_WHY)
-        .reason_if(has_pre_vote, REPORT_SPLIT_VOTE_PRE_VOTE)
+        .reason(TOLD_SPLIT_VOTE_WHY)
+        .reason_if(has_pre_vote, TOLD_SPLIT_VOTE_PRE_VOTE)
         .suggest_step(TOLD_FORWARD)
 }

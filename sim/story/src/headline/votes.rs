@@ -82,7 +82,7 @@ fn granted(step: &StepContext, action: Action, request: &VoteRequest, term: Term
     let comparison = if is_behind(request) {
         TOLD_VOTES_UNCHECKED_WHY
     } else if request.candidate_last == request.last {
-        REPORT_EQUALLY_UP_TO_DATE
+        TOLD_EQUALLY_UP_TO_DATE
     } else {
         TOLD_VOTES_WHY
     };
@@ -92,9 +92,9 @@ fn granted(step: &StepContext, action: Action, request: &VoteRequest, term: Term
     let is_stranger = step.node(request.id).is_some_and(|it| !voters(it).contains(&request.from));
     Draft::new(headline, &[])
         .reason_if(was_campaigning(action), TOLD_FOLLOWS_WHY)
-        .reason_if(is_learner, REPORT_LEARNER_VOTES)
-        .reason_if(is_learner && is_counted, REPORT_COUNTED_AS_VOTER)
-        .reason_if(is_stranger, REPORT_CANDIDATE_UNKNOWN)
+        .reason_if(is_learner, TOLD_LEARNER_VOTES)
+        .reason_if(is_learner && is_counted, TOLD_COUNTED_AS_VOTER)
+        .reason_if(is_stranger, TOLD_CANDIDATE_UNKNOWN)
         .reason(comparison)
         .reason_if(has_voted(request, term), TOLD_VOTES_TWICE_WHY)
         .reason_if(is_pre_vote, TOLD_WOULD_VOTE_WHY)

@@ -10,7 +10,6 @@ mod wait;
 use super::action::Action;
 use super::{HEADLINE_RULES, describe, describe_events, losses, vocabulary};
 use crate::arg::Arg;
-use crate::description::StepDescription;
 use crate::draft::Draft;
 use crate::fact::typed_args;
 use crate::format::Depth;
@@ -42,9 +41,9 @@ pub struct Step<'a> {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Explanation {
     /// The report whose headline says what happened.
-    pub report: StepDescription,
+    pub report: Report,
     /// The condition that decided, unless the reasons of the report name it.
-    pub condition: Option<StepDescription>,
+    pub condition: Option<Report>,
 }
 
 impl Explanation {
@@ -68,8 +67,7 @@ impl Step<'_> {
         let subject = HeadlineSubject::Event(at);
         Explanation {
             report: self.report_about(&step, at),
-            condition: condition
-                .and_then(|it| Report::from_draft(&step, it, subject).map(Into::into)),
+            condition: condition.and_then(|it| Report::from_draft(&step, it, subject)),
         }
     }
 
@@ -88,46 +86,44 @@ impl Step<'_> {
     pub fn explain(self) -> Explanation {
         let step = self.context();
         let first_event = || (!self.events.is_empty()).then(|| self.report_about(&step, 0));
-        let report = describe_events(&step).map(Into::into).or_else(first_event);
-        Explanation { report: report.unwrap_or_else(|| describe(&step).into()), condition: None }
+        let report = describe_events(&step).map(|it| it.main().clone()).or_else(first_event);
+        Explanation {
+            report: report.unwrap_or_else(|| describe(&step).main().clone()),
+            condition: None,
+        }
     }
 
     /// Says that the step has restored a link which a later message of this type needed.
-    pub fn explain_link(
-        self,
-        kind: MessageType,
-        from: NodeId,
-        to: NodeId,
-    ) -> Option<StepDescription> {
+    pub fn explain_link(self, kind: MessageType, from: NodeId, to: NodeId) -> Option<Report> {
         let step = self.context();
         let message = vocabulary::message_name(&step, kind);
         let args = typed_args![message, from, to];
-        let draft = Draft::new(REPORT_LINK_NEEDED, args).about(&[from, to]);
-        Report::from_draft(&step, draft, HeadlineSubject::ClusterState).map(Into::into)
+        let draft = Draft::new(TOLD_LINK_NEEDED, args).about(&[from, to]);
+        Report::from_draft(&step, draft, HeadlineSubject::ClusterState)
     }
 
     /// Says that `node` has created the entry at `index` in the step.
-    pub fn explain_creation(self, node: NodeId, index: Index) -> Option<StepDescription> {
+    pub fn explain_creation(self, node: NodeId, index: Index) -> Option<Report> {
         let draft =
-            Draft::new(REPORT_ENTRY_CREATED, typed_args![node, index]).about(&[node]).at(&[index]);
-        Report::from_draft(&self.context(), draft, HeadlineSubject::ClusterState).map(Into::into)
+            Draft::new(TOLD_ENTRY_CREATED, typed_args![node, index]).about(&[node]).at(&[index]);
+        Report::from_draft(&self.context(), draft, HeadlineSubject::ClusterState)
     }
 
     /// Returns the report about the end of a message, which is the event at position `at`: why it
     /// was lost, or what its delivery has changed.
-    pub(super) fn report_about_message(self, at: usize) -> StepDescription {
+    pub(super) fn report_about_message(self, at: usize) -> Report {
         let mut step = self.context();
         step.tells_every_outcome = true;
         let event = &self.events[at];
         let report = if let Event::Network(NetworkEvent::Lost { message, reason }) = event {
             let draft = losses::loss(&step, message, *reason);
-            Report::from_draft(&step, draft, HeadlineSubject::Event(at)).map(Into::into)
+            Report::from_draft(&step, draft, HeadlineSubject::Event(at))
         } else {
             let positions = Action::containing(&step, event).positions();
             let is_outcome = |it: &Report| {
                 !it.is_violation && it.covered.iter().any(|at| positions.contains(at))
             };
-            describe_events(&step).and_then(|it| it.find(is_outcome)).map(Into::into)
+            describe_events(&step).and_then(|it| it.find(is_outcome))
         };
         report.unwrap_or_else(|| self.report_about(&step, at))
     }
@@ -137,12 +133,10 @@ impl Step<'_> {
     }
 
     /// Returns the report about the event at position `at`, even if the narration leaves it out.
-    pub(super) fn report_about(self, step: &StepContext, at: usize) -> StepDescription {
+    pub(super) fn report_about(self, step: &StepContext, at: usize) -> Report {
         let event = &self.events[at];
-        let check =
-            |draft| Report::from_draft(step, draft, HeadlineSubject::Event(at)).map(Into::into);
-        let narrated =
-            || describe_events(step)?.find(|it| it.covered.contains(&at)).map(Into::into);
+        let check = |draft| Report::from_draft(step, draft, HeadlineSubject::Event(at));
+        let narrated = || describe_events(step)?.find(|it| it.covered.contains(&at));
         let mut rules = HEADLINE_RULES.iter();
         let text = Arg::Event(Box::new(event.clone()));
         self.applied_advanced(step, event)
@@ -167,7 +161,7 @@ impl Step<'_> {
         let old = before.iter().find(|it| it.id == node)?.log.applied;
         let index = step.node(node).filter(|it| it.up)?.log.applied;
         let args = typed_args![node, old_index = old, index];
-        Some(Draft::new(REPORT_APPLIED_ADVANCES, args).at(&[index]))
+        Some(Draft::new(TOLD_APPLIED_ADVANCES, args).at(&[index]))
     }
 }
 
@@ -175,7 +169,7 @@ impl Step<'_> {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Waiting {
     /// Says which nodes it needs a message from, and where the messages in progress are.
-    pub report: StepDescription,
+    pub report: Report,
     /// What has become of the messages of the other nodes.
     pub endings: Vec<Ending>,
 }
@@ -188,7 +182,7 @@ pub struct Ending {
     /// The position of the step.
     pub position: usize,
     /// The report about the message, as it was told in that step.
-    pub report: StepDescription,
+    pub report: Report,
 }
 
 /// Says what a variable of `node` is waiting for at the timeline's position, or returns `None` if
@@ -208,6 +202,6 @@ pub fn explain_waiting(
     let (draft, endings) =
         exchange::follow(&step, timeline, node, wait::of(&step, node, variable)?);
     let draft = draft.awaiting(node.id);
-    let report = Report::from_draft(&step, draft, HeadlineSubject::ClusterState).map(Into::into)?;
+    let report = Report::from_draft(&step, draft, HeadlineSubject::ClusterState)?;
     Some(Waiting { report, endings })
 }

@@ -21,7 +21,7 @@ pub(super) enum Axis {
 impl Report {
     /// Returns whether two reports have the same sentences and facts, except for their messages.
     pub(crate) fn repeats(&self, other: &Self) -> bool {
-        self.sentences().eq(other.sentences()) && self.agrees_except_in(other, &[])
+        self.keys().eq(other.keys()) && self.agrees_except_in(other, &[])
     }
 
     /// Makes this report also stand for the events and the messages of `other`.
@@ -32,16 +32,11 @@ impl Report {
     }
 
     /// Makes this report also tell `next`, if that is exact and true `now`. Returns whether it is.
-    pub(crate) fn join(&mut self, next: &Self, now: Option<&StepContext>) -> bool {
+    pub(crate) fn join(&mut self, next: &Self, now: &StepContext) -> bool {
         self.join_along(Axis::Entries, next, now) || self.join_along(Axis::Nodes, next, now)
     }
 
-    pub(super) fn join_along(
-        &mut self,
-        axis: Axis,
-        next: &Self,
-        now: Option<&StepContext>,
-    ) -> bool {
+    pub(super) fn join_along(&mut self, axis: Axis, next: &Self, now: &StepContext) -> bool {
         let Some(nodes) = Row::of(self.headline).shared else {
             return false;
         };
@@ -50,8 +45,8 @@ impl Report {
             Axis::Nodes => nodes.any(),
         };
         let is_specific = |key: &Key| !Row::of(*key).is_rule;
-        let specific = || self.sentences().filter(is_specific);
-        let is_same_event = specific().eq(next.sentences().filter(is_specific))
+        let specific = || self.keys().filter(is_specific);
+        let is_same_event = specific().eq(next.keys().filter(is_specific))
             && next.rules().all(|rule| self.reasons.contains(&rule))
             && specific().all(|key| Row::of(key).shared.is_some())
             && self.agrees_except_in(next, &[&[differing], PER_NODE_FACTS].concat());
@@ -62,7 +57,7 @@ impl Report {
         joined.unite(next, differing);
         joined.absorb(next);
         joined.subject.widen(&next.subject);
-        let is_true = joined.sentences().all(|key| joined.holds(key, now));
+        let is_true = joined.keys().all(|key| joined.holds(key, now));
         if is_true {
             *self = joined;
         }

@@ -8,7 +8,7 @@ use crate::sentences::{Importance, Row};
 
 impl Report {
     /// Returns `None` for a headline about the state of the cluster or about a minor stage.
-    pub(crate) fn notable_headline(&self) -> Option<NotableHeadline> {
+    pub fn notable_headline(&self) -> Option<NotableHeadline> {
         let headline = self.headline;
         let row = Row::of(headline);
         // Every node applies a membership change, but only a change at a different index is news.

@@ -12,11 +12,11 @@ impl Report {
     /// Returns whether the plural of `sentence` can stand for both reports.
     fn shares(&self, other: &Self, sentence: Key) -> bool {
         let agrees = |plural: &Plural| plural.common.iter().all(|it| self.agrees_in(other, *it));
-        other.sentences().any(|key| key == sentence) && Plural::of(sentence).is_some_and(agrees)
+        other.keys().any(|key| key == sentence) && Plural::of(sentence).is_some_and(agrees)
     }
 
     /// Returns whether `earlier` says the same about another request, and is still true `now`.
-    pub(super) fn continues(&self, earlier: &Self, now: Option<&StepContext>) -> bool {
+    pub(super) fn continues(&self, earlier: &Self, now: &StepContext) -> bool {
         self.headline == earlier.headline
             && self.shares(earlier, self.headline)
             && earlier.holds(self.headline, now)
@@ -24,7 +24,7 @@ impl Report {
 
     /// Makes this report also tell the `earlier` ones, each of which it
     /// [continues](Self::continues). It keeps the reasons that hold for all of them.
-    pub(super) fn include(&mut self, earlier: Vec<Self>, now: Option<&StepContext>) {
+    pub(super) fn include(&mut self, earlier: Vec<Self>, now: &StepContext) {
         if earlier.is_empty() {
             return;
         }

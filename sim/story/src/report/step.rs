@@ -5,14 +5,32 @@ use super::{NotableHeadline, Report};
 use crate::fact::typed_args;
 use crate::sentences::is_essential;
 use crate::step_context::StepContext;
+use i18n::Locale;
 use i18n::keys::{Key, SEVERAL_STEPS};
+use i18n::rich_text::{self, RichText};
+use std::ops::{Deref, DerefMut};
 
-/// The reports of a step, of which there is at least one.
-pub(crate) struct StepReports {
+/// The reports of a step, of which there is at least one. It dereferences to the most important.
+#[derive(Clone, Debug, PartialEq)]
+pub struct StepReports {
     /// In the order in which they happened.
-    pub all: Vec<Report>,
+    pub(crate) all: Vec<Report>,
     /// The place of the most important one.
-    pub main: usize,
+    pub(crate) main: usize,
+}
+
+impl Deref for StepReports {
+    type Target = Report;
+
+    fn deref(&self) -> &Report {
+        self.main()
+    }
+}
+
+impl DerefMut for StepReports {
+    fn deref_mut(&mut self) -> &mut Report {
+        &mut self.all[self.main]
+    }
 }
 
 impl From<Report> for StepReports {
@@ -26,12 +44,50 @@ impl StepReports {
         &self.all[self.main]
     }
 
-    /// Returns a report that satisfies `test`, preferably the main one.
-    pub(crate) fn find(&self, test: impl Fn(&Report) -> bool) -> Option<Report> {
-        std::iter::once(self.main()).chain(&self.all).find(|it| test(it)).cloned()
+    /// Iterates over the reports in the order in which they happened.
+    pub fn reports_in_order(&self) -> impl Iterator<Item = &Report> {
+        self.all.iter()
     }
 
-    pub(crate) fn notable_headline(&self) -> Option<NotableHeadline> {
+    /// Returns the reports that happened before the main one, and after it.
+    pub fn before_and_after(&self) -> (&[Report], &[Report]) {
+        (&self.all[..self.main], &self.all[self.main + 1..])
+    }
+
+    /// Iterates over the reports other than the main one, in order.
+    pub fn also(&self) -> impl Iterator<Item = &Report> {
+        let (before, after) = self.before_and_after();
+        before.iter().chain(after)
+    }
+
+    /// Iterates over the main report, and then over the others.
+    pub fn reports(&self) -> impl Iterator<Item = &Report> {
+        std::iter::once(self.main()).chain(self.also())
+    }
+
+    /// Renders the general rules that the reports leave out, each once.
+    pub fn render_omitted_rules(&self, locale: Locale) -> RichText {
+        let mut seen = Vec::from_iter(self.rules());
+        let mut texts = Vec::new();
+        for report in &self.all {
+            for rule in &report.omitted_rules {
+                if !seen.contains(rule) {
+                    seen.push(*rule);
+                    texts.push(report.render(locale, *rule));
+                }
+            }
+        }
+        rich_text::join_sentences(locale, texts.into_iter())
+    }
+
+    /// Returns a report that satisfies `test`, preferably the main one.
+    pub(crate) fn find(&self, test: impl Fn(&Report) -> bool) -> Option<Report> {
+        self.reports().find(|it| test(it)).cloned()
+    }
+
+    /// Returns the headline if playback should stop at it. If it is routine but another report of
+    /// the step is not, returns the headline of that report.
+    pub fn notable_headline(&self) -> Option<NotableHeadline> {
         NotableHeadline::of_step(self.main(), self.all.iter())
     }
 
@@ -48,7 +104,7 @@ impl StepReports {
     }
 
     /// Merges the reports of one kind, in the place of the first of them.
-    pub(crate) fn merge(&mut self, now: Option<&StepContext>) {
+    pub(crate) fn merge(&mut self, now: &StepContext) {
         let mut groups = Vec::<Vec<Report>>::new();
         let main = self.main;
         for (at, report) in self.all.drain(..).enumerate() {
@@ -70,7 +126,7 @@ impl StepReports {
         self.join(now);
     }
 
-    fn join(&mut self, now: Option<&StepContext>) {
+    fn join(&mut self, now: &StepContext) {
         for axis in [Axis::Entries, Axis::Nodes] {
             let main = self.main;
             for (at, report) in std::mem::take(&mut self.all).into_iter().enumerate() {
@@ -86,7 +142,7 @@ impl StepReports {
     }
 
     /// Makes the last step of a series also tell the `skipped` steps before it.
-    pub(crate) fn sum_up(&mut self, skipped: Vec<StepReports>, now: Option<&StepContext>) {
+    pub(crate) fn sum_up(&mut self, skipped: Vec<StepReports>, now: &StepContext) {
         let steps = skipped.len();
         if steps == 0 {
             return;
@@ -108,7 +164,7 @@ impl StepReports {
 
     /// Adds the latest essential headline of each kind from earlier steps, if it still holds.
     /// The other reports become parts of the main one.
-    fn keep_essentials(&mut self, earlier: Vec<Report>, now: Option<&StepContext>) {
+    fn keep_essentials(&mut self, earlier: Vec<Report>, now: &StepContext) {
         let mut parts = Vec::new();
         for mut report in earlier.into_iter().rev() {
             let is_like = |it: &Report| {

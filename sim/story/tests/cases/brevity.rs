@@ -3,7 +3,7 @@
 use story::format::Depth;
 use story::i18n::Locale;
 use story::rich_text::plain;
-use story::{Narrator, StepDescription};
+use story::{Narrator, StepReports};
 use timeline::Timeline;
 
 const TWO_WRITES: &str = "cluster nodes=3\ncampaign 1\nrun until quiet
@@ -11,7 +11,7 @@ const TWO_WRITES: &str = "cluster nodes=3\ncampaign 1\nrun until quiet
 
 const RULE: &str = "A committed entry survives crashes and leader changes.";
 
-fn narrate(narrator: &mut Narrator, timeline: &mut Timeline, position: usize) -> StepDescription {
+fn narrate(narrator: &mut Narrator, timeline: &mut Timeline, position: usize) -> StepReports {
     timeline.seek(position);
     let step = story::explain_step(timeline, Depth::Paper);
     narrator.abridge(timeline, Depth::Paper, step)

@@ -3,7 +3,7 @@
 use story::format::Depth;
 use story::i18n::Locale;
 use story::rich_text::plain;
-use story::{Sentence, StepDescription};
+use story::{StepReports, keys};
 use timeline::Timeline;
 
 /// Three nodes, of which n1 is the leader.
@@ -13,22 +13,22 @@ fn play(script: &str) -> Timeline {
     script::open(script, &Default::default()).expect("the script runs")
 }
 
-fn explain(timeline: &Timeline) -> StepDescription {
+fn explain(timeline: &Timeline) -> StepReports {
     story::explain_step(timeline, Depth::Etcd)
 }
 
 /// Explains the last step of `commands`, which run after [`LED_BY_N1`].
-fn explain_after(commands: &str) -> StepDescription {
+fn explain_after(commands: &str) -> StepReports {
     explain(&play(&format!("{LED_BY_N1}{commands}")))
 }
 
-fn text(report: &StepDescription) -> String {
+fn text(report: &StepReports) -> String {
     let reasons = plain(&report.render_reasons(Locale::EN));
     format!("{} {reasons}", report.headline_text(Locale::EN))
 }
 
 /// Explains the first step of a script that violates an invariant.
-fn first_violation(script: &str) -> StepDescription {
+fn first_violation(script: &str) -> StepReports {
     let mut timeline = play(script);
     timeline.seek(0);
     while timeline.lab().violations().is_empty() {
@@ -39,7 +39,7 @@ fn first_violation(script: &str) -> StepDescription {
 }
 
 /// Returns the first description of the cluster's state after a script.
-fn state_after(script: &str) -> StepDescription {
+fn state_after(script: &str) -> StepReports {
     let mut timeline = play(script);
     while explain(&timeline).is_event {
         assert!(timeline.step());
@@ -62,9 +62,9 @@ fn a_disabled_rule_that_played_no_part_is_not_blamed() {
         get 1 x read=lease
         run 5ms",
     );
-    assert_eq!(violation.headline, Sentence::ReadOld);
+    assert_eq!(violation.headline, keys::TOLD_READ_OLD);
     assert_eq!(violation.reasons, []);
-    assert_eq!(violation.also().len(), 1, "the response is reported too");
+    assert_eq!(violation.also().count(), 1, "the response is reported too");
 }
 
 /// A script in which n3 becomes the leader without an entry that n1 and n2 have committed.
@@ -99,30 +99,36 @@ fn a_voter_with_a_stalled_disk_does_not_count_towards_a_quorum() {
         "n3 is isolated. The leader, n1, has no quorum: only 1 of 3 voters is available \
          to it."
     );
-    assert_eq!(explain_after("isolate 3").reasons, [Sentence::IsolatedWhy]);
+    assert_eq!(explain_after("isolate 3").reasons, [keys::TOLD_ISOLATED_WHY]);
 }
 
 #[test]
 fn an_election_is_predicted_only_if_a_forecast_shows_it() {
-    use Sentence::{CrashElection, CrashLed, CrashOtherLeader};
+    let about_elections = |step: &story::Report| {
+        let about_disks = [keys::TOLD_COMMIT_NOT_SYNCED, keys::TOLD_COMMIT_NEEDS_NO_SYNC];
+        Vec::from_iter(step.reasons.iter().copied().filter(|key| !about_disks.contains(key)))
+    };
     let timeline = play(&format!("{LED_BY_N1}crash 1"));
-    assert_eq!(explain(&timeline).reasons, [CrashLed, CrashElection]);
+    assert_eq!(
+        about_elections(&explain(&timeline)),
+        [keys::TOLD_CRASH_LED, keys::TOLD_CRASH_ELECTION]
+    );
     let unverified = story::describe_step(timeline.lab(), timeline.events(), Depth::Etcd);
-    assert_eq!(unverified.reasons, [CrashLed]);
+    assert_eq!(about_elections(&unverified), [keys::TOLD_CRASH_LED]);
 
     let replaced = explain_after("isolate 1\nrun until count(leaders) == 2\nrun 500ms\ncrash 1");
-    assert_eq!(replaced.reasons, [CrashLed, CrashOtherLeader]);
+    assert_eq!(about_elections(&replaced), [keys::TOLD_CRASH_LED, keys::TOLD_CRASH_OTHER_LEADER]);
     let alone = play("cluster nodes=1\ncampaign 1\nrun until quiet\ncrash 1");
-    assert_eq!(explain(&alone).reasons, [Sentence::CrashLedAlone]);
-    assert_eq!(explain(&alone).suggestion, Some(Sentence::RestartNext));
+    assert_eq!(about_elections(&explain(&alone)), [keys::TOLD_CRASH_LED_ALONE]);
+    assert_eq!(explain(&alone).suggestion_key(), Some(keys::TOLD_RESTART_NEXT));
 }
 
 #[test]
 fn a_step_down_after_healing_is_predicted_only_if_a_forecast_shows_it() {
     let two_leaders = "isolate 1\nrun until count(leaders) == 2\n";
-    let reasons = |commands| explain_after(&format!("{two_leaders}{commands}")).reasons;
-    assert_eq!(reasons("heal"), [Sentence::HealedTwo, Sentence::HealedStepsDown]);
-    assert_eq!(reasons("pause 1\nheal"), [Sentence::HealedTwo]);
+    let reasons = |commands| explain_after(&format!("{two_leaders}{commands}")).reasons.clone();
+    assert_eq!(reasons("heal"), [keys::TOLD_HEALED_TWO, keys::TOLD_HEALED_STEPS_DOWN]);
+    assert_eq!(reasons("pause 1\nheal"), [keys::TOLD_HEALED_TWO]);
 }
 
 #[test]
@@ -131,7 +137,7 @@ fn a_crash_and_the_request_that_it_ends_are_both_reported() {
         "cluster nodes=3 client-retries=0\ncampaign 1\nrun until quiet\nput 1 x=1\ncrash 1",
     ));
     let headlines: Vec<_> = crash.reports().map(|report| report.headline).collect();
-    assert_eq!(headlines, [Sentence::CrashLoses, Sentence::GaveUp]);
+    assert_eq!(headlines, [keys::TOLD_CRASH_LOSES, keys::TOLD_GAVE_UP]);
 }
 
 #[test]
@@ -149,8 +155,8 @@ fn a_cluster_that_waits_says_for_what() {
         assert!(state.contains(expected), "{fault}: {state}");
     }
     let leaderless = state_after(&format!("{LED_BY_N1}crash 1\nrun 400ms"));
-    assert_eq!(leaderless.headline, Sentence::Nobody);
-    assert_eq!(leaderless.reasons, [Sentence::WaitsTimer]);
+    assert_eq!(leaderless.headline, keys::TOLD_NOBODY);
+    assert_eq!(leaderless.reasons, [keys::TOLD_WAITS_TIMER]);
 }
 
 #[test]
@@ -162,7 +168,7 @@ fn a_candidate_in_a_trace_is_not_said_to_send_unrecorded_requests() {
     let mut timeline = Timeline::new(timeline::lab::Lab::Recording(recording));
     timeline.push(cluster::input::Input::Next).expect("the trace has a step");
     let step = explain(&timeline);
-    assert_eq!(step.headline, Sentence::Stands);
+    assert_eq!(step.headline, keys::TOLD_STANDS);
     assert!(step.reasons.is_empty(), "{}", text(&step));
 }
 
@@ -181,10 +187,10 @@ fn the_next_run_in_a_trace_file_is_not_a_crash() {
         steps.push(explain(&timeline));
     }
     let headlines = |at: usize| Vec::from_iter(steps[at].reports().map(|it| it.headline));
-    assert!(!headlines(0).contains(&Sentence::TraceRun));
+    assert!(!headlines(0).contains(&keys::TOLD_TRACE_RUN));
     for at in 3..9 {
         // Each run is narrated like the first, with its recorded crash.
-        let mut expected = Vec::from_iter((at % 3 == 0).then_some(Sentence::TraceRun));
+        let mut expected = Vec::from_iter((at % 3 == 0).then_some(keys::TOLD_TRACE_RUN));
         expected.extend(headlines(at % 3));
         assert_eq!(headlines(at), expected, "step {at}");
     }

@@ -1,9 +1,9 @@
 //! Tests that a sentence implies no more than what has happened.
 
 use crate::requests::{assert_narrates, transcript};
-use story::Sentence;
 use story::format::Depth;
 use story::i18n::Locale;
+use story::keys;
 
 const OLD_TERM: &str = include_str!("precision/old-term-on-quorum.raft");
 const FULL_WINDOW: &str = include_str!("precision/full-window.raft");
@@ -91,16 +91,16 @@ fn a_leader_that_steps_down_does_not_commit_its_stale_entry() {
 #[test]
 fn a_suggestion_ends_only_a_fault_that_exists() {
     for (faults, expected) in [
-        ("isolate 2\nisolate 3", Some(Sentence::HealNext)),
-        ("crash 2\ncrash 3", Some(Sentence::RestartAnyNext)),
-        ("crash 2\nisolate 3", Some(Sentence::StuckNext)),
+        ("isolate 2\nisolate 3", Some(keys::TOLD_HEAL_NEXT)),
+        ("crash 2\ncrash 3", Some(keys::TOLD_RESTART_ANY_NEXT)),
+        ("crash 2\nisolate 3", Some(keys::TOLD_STUCK_NEXT)),
         ("pause 2\npause 3", None),
     ] {
         let source = format!("cluster clock=off\ncampaign 1\nstabilize\n{faults}\npropose 1 x=1");
         let run = script::open(&source, &Default::default()).expect("the script runs");
         for events in [run.events(), &[]] {
             let step = story::describe_step(run.lab(), events, Depth::Etcd);
-            assert_eq!(step.suggestion, expected, "{faults}");
+            assert_eq!(step.suggestion_key(), expected, "{faults}");
         }
     }
 }

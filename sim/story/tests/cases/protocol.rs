@@ -1,9 +1,9 @@
 //! The narration of elections, leadership transfers, log repair and commits.
 
 use crate::requests::assert_narrates;
-use story::Sentence;
 use story::format::{Depth, rename_message_types};
 use story::i18n::Locale;
+use story::keys;
 
 /// Three nodes without a clock, in which n1 is the leader in term 1.
 const ELECTED: &str = "cluster nodes=3 clock=off\ncampaign 1\nstabilize";
@@ -294,8 +294,8 @@ fn a_rejection_outranks_the_term_change_that_comes_with_it() {
         let description = story::describe_step(timeline.lab(), timeline.events(), Depth::Etcd);
         Vec::from_iter(description.reports().map(|report| report.headline))
     });
-    let rejection = steps.find(|headlines| headlines.contains(&Sentence::TooShort));
-    assert_eq!(rejection, Some(vec![Sentence::TooShort, Sentence::Follows]));
+    let rejection = steps.find(|headlines| headlines.contains(&keys::TOLD_TOO_SHORT));
+    assert_eq!(rejection, Some(vec![keys::TOLD_TOO_SHORT, keys::TOLD_FOLLOWS]));
 }
 
 #[test]

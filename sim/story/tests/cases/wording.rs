@@ -1,7 +1,6 @@
 //! Tests that counts, quorums and batches are worded correctly in both languages.
 
 use crate::requests::{assert_narrates, transcript};
-use story::Sentence;
 use story::format::Depth;
 use story::i18n::Locale;
 
@@ -70,8 +69,8 @@ fn a_batch_commit_names_all_of_its_entries() {
 /// With the rule `quorum-size` off, a quorum is not a majority.
 #[test]
 fn chinese_says_majority_only_where_english_does() {
-    for sentence in Sentence::ALL {
-        let [english, chinese] = [Locale::EN, Locale::ZH].map(|it| it.get(sentence.key()));
+    for key in Locale::EN.texts().keys().filter(|key| key.starts_with("told.")) {
+        let [english, chinese] = [Locale::EN, Locale::ZH].map(|it| &it.texts()[key]);
         let without_quorums = chinese.replace("多数派", "");
         assert!(!without_quorums.contains("多数") || english.contains("majorit"), "{chinese}");
     }

@@ -9,7 +9,7 @@ use std::fmt::{Debug, Write};
 use story::format::Depth;
 use story::i18n::Locale;
 use story::rich_text::plain;
-use story::{Key, StepDescription};
+use story::{Key, StepReports};
 use test_support::sweep;
 use timeline::lab::Lab;
 use timeline::{Stop, Timeline};
@@ -31,7 +31,7 @@ pub(crate) struct Report {
 }
 
 impl Report {
-    pub(crate) fn new(description: &StepDescription) -> Self {
+    pub(crate) fn new(description: &story::Report) -> Self {
         let suggestion = description.suggestion_key();
         let sentences = description.keys().chain(suggestion).collect();
         // Of several values with the same name, the first one is shown.
@@ -73,12 +73,12 @@ fn has_raw_bytes(text: &str) -> bool {
 }
 
 /// Returns the reports of a step in reading order.
-pub(crate) fn reports(step: &StepDescription) -> Vec<Report> {
+pub(crate) fn reports(step: &StepReports) -> Vec<Report> {
     step.reports_in_order().map(Report::new).collect()
 }
 
 /// Renders a step's narration and events for a failure message.
-fn transcript(step: &StepDescription, answers: &[Report], oracle: &Oracle) -> String {
+fn transcript(step: &StepReports, answers: &[Report], oracle: &Oracle) -> String {
     let mut text = String::new();
     for description in step.reports_in_order() {
         let reasons = plain(&description.render_reasons(Locale::EN));
@@ -95,7 +95,7 @@ fn transcript(step: &StepDescription, answers: &[Report], oracle: &Oracle) -> St
 }
 
 /// Returns whether `raftglass tell` prints a step at which stepping by sentence does not look.
-fn is_skipped(timeline: &Timeline, step: &StepDescription) -> bool {
+fn is_skipped(timeline: &Timeline, step: &StepReports) -> bool {
     step.notable_headline().is_some()
         && !Stop::Event.matches(&timeline.summary_at(timeline.position()))
         && !story::can_have_headline(timeline.lab(), timeline.events())

@@ -127,13 +127,13 @@ pub(crate) fn duties(oracle: &Oracle) -> Vec<Duty> {
         }
         Event::Log(LogEvent::Applied { node, index, .. }) => {
             let is_repeated = *index <= oracle.history.before.get(node)?.applied_before_crash;
-            is_repeated.then(|| Duty::about(*node, &[REPORT_APPLIES_AGAIN]))
+            is_repeated.then(|| Duty::about(*node, &[TOLD_APPLIES_AGAIN]))
         }
         // The entries of a bootstrap share one report.
         Event::Log(LogEvent::ConfChanged { node, index, .. })
             if oracle.lab.cluster().is_some_and(|it| *index <= it.last_bootstrap_index()) =>
         {
-            Some(Duty::about(*node, &[REPORT_APPLIES_FOUNDERS]))
+            Some(Duty::about(*node, &[TOLD_APPLIES_FOUNDERS]))
         }
         Event::Log(event) => log_duty(event),
         Event::Machine(event) => machine_duty(event),
@@ -163,7 +163,7 @@ fn withheld_commit_duty(oracle: &Oracle) -> Option<Duty> {
     };
     (after.commit + 1..=oracle.last_index(id))
         .any(|index| is_inherited(index) && has_quorum(after, index) && !has_quorum(before, index))
-        .then(|| Duty::about(id, &[REPORT_OLDER_ACKNOWLEDGED]).because(&[TOLD_OLDER_WHY]))
+        .then(|| Duty::about(id, &[TOLD_OLDER_ACKNOWLEDGED]).because(&[TOLD_OLDER_WHY]))
 }
 
 /// Returns the duties for changes that no event shows: a leader abandons a transfer, or stays the
@@ -348,12 +348,12 @@ fn machine_duty(event: &MachineEvent) -> Option<Duty> {
     Some(match *event {
         MachineEvent::Panicked { node, .. } => Duty::about(node, &[TOLD_PANICKED]),
         MachineEvent::Crashed { node, .. } => {
-            Duty::about(node, &[TOLD_CRASH_COPY, TOLD_CRASH_LOSES, TOLD_CRASH_SAFE, REPORT_CRASHES])
+            Duty::about(node, &[TOLD_CRASH_COPY, TOLD_CRASH_LOSES, TOLD_CRASH_SAFE, TOLD_CRASHES])
         }
         MachineEvent::Restarted { node, .. } => {
-            Duty::about(node, &[TOLD_RESTARTED, TOLD_TORN, REPORT_BOOTSTRAPS])
+            Duty::about(node, &[TOLD_RESTARTED, TOLD_TORN, TOLD_BOOTSTRAPS])
         }
-        MachineEvent::TornTailCut { node } => Duty::about(node, &[TOLD_TORN, REPORT_BOOTSTRAPS]),
+        MachineEvent::TornTailCut { node } => Duty::about(node, &[TOLD_TORN, TOLD_BOOTSTRAPS]),
         MachineEvent::ProcessPaused { node } => Duty::about(node, &[TOLD_PAUSED]),
         MachineEvent::ProcessResumed { node, .. } => Duty::about(node, &[TOLD_RESUMED]),
         MachineEvent::DiskLost { node } => Duty::about(node, &[TOLD_DISK_LOST]),
@@ -386,11 +386,11 @@ fn network_duty(event: &NetworkEvent) -> Option<Duty> {
             },
         ),
         NetworkEvent::Partitioned { .. } => {
-            Duty::new(&[TOLD_SPLIT, TOLD_HEALED, REPORT_GROUP_CONNECTED])
+            Duty::new(&[TOLD_SPLIT, TOLD_HEALED, TOLD_GROUP_CONNECTED])
         }
         NetworkEvent::Isolated { node } => Duty::about(*node, &[TOLD_ISOLATED, TOLD_LEADER_CUT]),
         NetworkEvent::LinkCut { from, to } => {
-            Duty::about(*from, &[TOLD_LINK_CUT, REPORT_LINKS_CUT]).and_node(*to)
+            Duty::about(*from, &[TOLD_LINK_CUT, TOLD_LINKS_CUT]).and_node(*to)
         }
         NetworkEvent::LinkRestored { from, .. } => {
             Duty::about(*from, &[TOLD_LINK_WHOLE, TOLD_RECONNECTED])

@@ -7,29 +7,29 @@ use raft_core::calls::{Call, NoteKind, Value};
 use story::{Key, keys};
 
 const PAUSES: &[Key] = &[
-    keys::REPORT_PROBE_PAUSES,
-    keys::REPORT_PROBE_PAUSES_AGAIN,
-    keys::REPORT_WINDOW_BYTES,
+    keys::TOLD_PROBE_PAUSES,
+    keys::TOLD_PROBE_PAUSES_AGAIN,
+    keys::TOLD_WINDOW_BYTES,
     keys::TOLD_WINDOW,
-    keys::REPORT_PAUSED_PROBING,
-    keys::REPORT_PAUSED_FULL,
-    keys::REPORT_SNAPSHOT_ARRIVED_WHY,
+    keys::TOLD_PAUSED_PROBING,
+    keys::TOLD_PAUSED_FULL,
+    keys::TOLD_SNAPSHOT_ARRIVED_WHY,
     keys::TOLD_SNAPSHOT_LOST_WHY,
 ];
 
 /// Entering Replicate says that the leader no longer waits.
-const RESUMPTIONS: &[Key] = &[keys::REPORT_RESUMES, keys::TOLD_REPLICATES];
+const RESUMPTIONS: &[Key] = &[keys::TOLD_RESUMES, keys::TOLD_REPLICATES];
 
 const ENTERS_PROBE: &[Key] = &[
-    keys::REPORT_ENTERS_PROBE,
-    keys::REPORT_FIRST_ENTERS_PROBE,
-    keys::REPORT_SNAPSHOT_ACKNOWLEDGED,
-    keys::REPORT_SNAPSHOT_ARRIVED_WHY,
+    keys::TOLD_ENTERS_PROBE,
+    keys::TOLD_FIRST_ENTERS_PROBE,
+    keys::TOLD_SNAPSHOT_ACKNOWLEDGED,
+    keys::TOLD_SNAPSHOT_ARRIVED_WHY,
     keys::TOLD_SNAPSHOT_LOST_WHY,
     keys::TOLD_UNREACHABLE_WHY,
 ];
 
-const ENTERS_REPLICATE: &[Key] = &[keys::REPORT_SNAPSHOT_ACKNOWLEDGED, keys::TOLD_REPLICATES];
+const ENTERS_REPLICATE: &[Key] = &[keys::TOLD_SNAPSHOT_ACKNOWLEDGED, keys::TOLD_REPLICATES];
 
 /// Something that a leader did to the `Progress` of a follower.
 pub(crate) struct Decision {
@@ -48,7 +48,7 @@ impl Decision {
             let is_named = args.any(|(_, text)| text.split(", ").any(|it| it == name));
             // A new leader does the same to every follower.
             let is_first_probe =
-                self.any_of == PAUSES && report.sentences.contains(&keys::REPORT_STARTS_PROBING);
+                self.any_of == PAUSES && report.sentences.contains(&keys::TOLD_STARTS_PROBING);
             is_first_probe || is_named && report.sentences.iter().any(|it| self.any_of.contains(it))
         };
         (!reports.iter().any(is_reported)).then(|| format!("Unreported: {:?}", self.any_of[0]))
@@ -69,7 +69,7 @@ pub(crate) fn decisions(calls: &[Call]) -> Vec<Decision> {
         let state_change = match call.function.etcd {
             "BecomeProbe" => Some(ENTERS_PROBE),
             "BecomeReplicate" => Some(ENTERS_REPLICATE),
-            "BecomeSnapshot" => Some(&[keys::REPORT_ENTERS_SNAPSHOT][..]),
+            "BecomeSnapshot" => Some(&[keys::TOLD_ENTERS_SNAPSHOT][..]),
             _ => None,
         };
         for any_of in state_change.into_iter().chain(flag_changes(call)) {

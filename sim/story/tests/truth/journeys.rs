@@ -138,7 +138,7 @@ fn audit(name: &str, mut run: Timeline) -> (Audit, BTreeSet<Key>) {
 #[test]
 fn follow_and_why_not_yet_say_nothing_false_or_secondary_on_random_runs() {
     let audits = sweep::map(sweep::seeds(RUNS), |seed| {
-        let (lab, inputs) = random_run(seed, None);
+        let (lab, inputs) = random_run(seed, crate::random_runs::Hosts::Random);
         let mut run = Timeline::new(lab);
         run.set_checkpoint_gap(50);
         for input in inputs.into_iter().take(RUN_LENGTH) {
@@ -151,16 +151,16 @@ fn follow_and_why_not_yet_say_nothing_false_or_secondary_on_random_runs() {
     faults.assert_clean();
     if sweep::is_full() {
         faults.assert_reached(&[
-            REPORT_OBSTACLE_RECIPIENT_DOWN,
-            REPORT_OBSTACLE_REJECTION,
-            REPORT_OBSTACLE_DENIAL,
+            TOLD_OBSTACLE_RECIPIENT_DOWN,
+            TOLD_OBSTACLE_REJECTION,
+            TOLD_OBSTACLE_DENIAL,
         ]);
     }
     for sentence in [
-        REPORT_FOLLOW_COMMITS,
-        REPORT_FOLLOW_ADVANCED,
-        REPORT_FOLLOW_ELECTED,
-        REPORT_OBSTACLE_FSYNC,
+        TOLD_FOLLOW_COMMITS,
+        TOLD_FOLLOW_ADVANCED,
+        TOLD_FOLLOW_ELECTED,
+        TOLD_OBSTACLE_FSYNC,
         TOLD_LOST,
     ] {
         assert!(used.contains(&sentence), "{sentence:?} is never used");
@@ -189,7 +189,7 @@ fn the_oracle_rejects_the_mistake_of_figure_8() {
     };
     assert_eq!(
         report.sentences,
-        [REPORT_FOLLOW_COUNTS, REPORT_FOLLOW_COMMITS, REPORT_FOLLOW_COMMITS_INHERITED]
+        [TOLD_FOLLOW_COUNTS, TOLD_FOLLOW_COMMITS, TOLD_FOLLOW_COMMITS_INHERITED]
     );
     assert_eq!(verdicts(&report), [Verdict::True; 3]);
     // The mistake is to say that the leader commits x=1 because a quorum has that entry.

@@ -430,7 +430,7 @@ impl<'a> Judge<'a> {
 /// Iterates over the keys of all sentences of the narration.
 pub(crate) fn all_sentences() -> impl Iterator<Item = &'static str> {
     let keys = story::i18n::Locale::EN.texts().keys().map(String::as_str);
-    keys.filter(|key| key.starts_with("told.") || key.starts_with("report."))
+    keys.filter(|key| key.starts_with("told."))
 }
 
 #[test]

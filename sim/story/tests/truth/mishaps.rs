@@ -21,14 +21,19 @@ fn scripted_run(source: &str) -> (Lab, Vec<Input>) {
 #[test]
 fn random_mishaps_have_no_false_sentence_and_no_missing_event() {
     let audit = Audit::of_sweep(sweep::seeds(RUNS / 3), |audit, seed| {
-        let (cluster, inputs) = random_runs::generate(seed, InputMix::Mishaps, None, RUN_LENGTH);
+        let (cluster, inputs) = random_runs::generate(
+            seed,
+            InputMix::Mishaps,
+            crate::random_runs::Hosts::Random,
+            RUN_LENGTH,
+        );
         let depth = if seed % 4 < 2 { Depth::Paper } else { Depth::Etcd };
         audit.run(&format!("seed {seed}"), Lab::Cluster(cluster), &inputs, depth);
     });
     audit.assert_clean();
     if sweep::is_full() {
-        audit.assert_reached(&[TOLD_SNAPSHOT_SENT, TOLD_INSTALLED, REPORT_LACKS_COMPACTED]);
-        audit.assert_reached(&[TOLD_UNREACHABLE_WHY, REPORT_UNREACHABLE_CHECKS]);
+        audit.assert_reached(&[TOLD_SNAPSHOT_SENT, TOLD_INSTALLED, TOLD_LACKS_COMPACTED]);
+        audit.assert_reached(&[TOLD_UNREACHABLE_WHY, TOLD_UNREACHABLE_CHECKS]);
         audit.assert_reached(&[TOLD_LEADS_WITHOUT, TOLD_LOST_COMMIT, TOLD_BROKEN_CAUSE]);
     }
 }
@@ -46,11 +51,7 @@ fn reported_mishaps_have_no_false_sentence_and_no_missing_event() {
         audit.run(name, lab, &inputs, Depth::Paper);
     }
     audit.assert_clean();
-    audit.assert_reached(&[
-        REPORT_UNREACHABLE_CHECKS,
-        REPORT_STALE_DURING_SNAPSHOT,
-        TOLD_LOST_APPLIED,
-    ]);
+    audit.assert_reached(&[TOLD_UNREACHABLE_CHECKS, TOLD_STALE_DURING_SNAPSHOT, TOLD_LOST_APPLIED]);
 }
 
 #[test]
@@ -62,6 +63,6 @@ fn the_oracle_rejects_a_wait_that_the_leader_does_not_keep() {
     let judge = Judge::new(&oracle, &report.args);
     let wait = "Entries in flight might be lost, so the leader checks %{node}’s log again after \
         its next response to a heartbeat.";
-    assert_eq!(judge.verdict(REPORT_UNREACHABLE_CHECKS), Verdict::True);
-    assert_eq!(judge.verdict_with_wording(REPORT_UNREACHABLE_CHECKS, wait), Verdict::False);
+    assert_eq!(judge.verdict(TOLD_UNREACHABLE_CHECKS), Verdict::True);
+    assert_eq!(judge.verdict_with_wording(TOLD_UNREACHABLE_CHECKS, wait), Verdict::False);
 }

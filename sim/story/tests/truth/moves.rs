@@ -14,16 +14,16 @@ type Marker = fn(&LogView) -> Index;
 
 /// The headlines about a marker, each with the last index that the marker has passed.
 const MARKERS: [(Key, Marker); 5] = [
-    (REPORT_LEAVES_UNSTABLE, |log| log.unstable_offset.saturating_sub(1)),
+    (TOLD_LEAVES_UNSTABLE, |log| log.unstable_offset.saturating_sub(1)),
     (TOLD_KNOWS, |log| log.committed),
     (TOLD_LEARNS, |log| log.committed),
     (TOLD_APPLIES, |log| log.machine),
-    (REPORT_MOVES_APPLIED, |log| log.applied),
+    (TOLD_MOVES_APPLIED, |log| log.applied),
 ];
 
 /// The headlines about a write, which can replace entries without moving the end of the log.
 const WRITES: [(Key, HostStage); 2] =
-    [(TOLD_ON_DISK, HostStage::WalSync), (REPORT_IN_STORAGE, HostStage::StorageAppend)];
+    [(TOLD_ON_DISK, HostStage::WalSync), (TOLD_IN_STORAGE, HostStage::StorageAppend)];
 
 /// The entries of which each of those headlines is true in one step, by node.
 pub(crate) struct Moves(Vec<(Key, NodeId, RangeInclusive<Index>)>);
@@ -73,7 +73,7 @@ pub(crate) fn are_told_truly(oracle: &Oracle, report: &Report, steps: &[&Moves])
             .any(|it| has_moved(it.0) && oracle.has_entry(node, it))
     };
     // The judge knows the other headlines only as those of a single step.
-    let is_known = [REPORT_LEAVES_UNSTABLE, REPORT_MOVES_APPLIED].contains(&headline);
+    let is_known = [TOLD_LEAVES_UNSTABLE, TOLD_MOVES_APPLIED].contains(&headline);
     let judge = Judge::new(oracle, &report.args);
     sets::numbers(report.arg("node").unwrap_or("n0")).into_iter().all(is_true_of)
         && (!is_known || report.sentences.iter().all(|it| judge.verdict(*it) == Verdict::True))

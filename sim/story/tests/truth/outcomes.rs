@@ -5,10 +5,10 @@ use crate::judge::{Judge, Verdict};
 use crate::oracle::{Oracle, is_input};
 use cluster::event::{Event, NetworkEvent};
 use cluster::input::{Input, MessageInput, NodeInput};
-use story::StepDescription;
+use story::StepReports;
 
 /// Returns the reports of `step` that `tell` prints and that stepping stops at.
-pub(crate) fn told(step: &StepDescription) -> Vec<Report> {
+pub(crate) fn told(step: &StepReports) -> Vec<Report> {
     let reports = step.reports_in_order().filter(|it| it.is_event);
     reports.filter(|it| it.notable_headline().is_some()).map(Report::new).collect()
 }

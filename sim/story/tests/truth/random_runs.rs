@@ -281,7 +281,7 @@ pub(crate) fn generate(
         let events = cluster.apply(&input);
         sent = swarm::last_message_id(&events, sent);
         // Keep only inputs that have an effect, like a user's clicks.
-        if !events.is_empty() || matches!(*input, Input::Next | Input::Load { .. }) {
+        if !events.is_empty() || matches!(input, Input::Next | Input::Load { .. }) {
             inputs.push(input);
         }
     }

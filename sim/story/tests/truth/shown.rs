@@ -18,7 +18,7 @@ use raft_core::MessageType;
 use std::collections::BTreeMap;
 use story::format::Depth;
 use story::i18n::Locale;
-use story::{Narrator, StepDescription};
+use story::{Narrator, StepReports};
 use timeline::Timeline;
 
 /// The placeholders that can list several nodes or indexes.
@@ -35,7 +35,7 @@ const STATES: [Key; 10] = [
     TOLD_LOST_DOWN,
     TOLD_REQUEST_DOWN,
     TOLD_REQUEST_PAUSED,
-    REPORT_PAUSED_FULL,
+    TOLD_PAUSED_FULL,
 ];
 
 /// A step whose single reports have been judged.
@@ -71,7 +71,7 @@ impl Reader {
     pub(crate) fn faults(
         &mut self,
         oracle: &Oracle,
-        step: &StepDescription,
+        step: &StepReports,
         singles: Vec<Report>,
     ) -> Vec<String> {
         self.run.step();

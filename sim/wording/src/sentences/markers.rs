@@ -9,7 +9,7 @@ const WORDINGS: &[(Key, Key)] = &[
     (keys::TOLD_COMMITTED, keys::ETCD_VIEW_ON_QUORUM),
     (keys::TOLD_COMMITTED_JOINT, keys::ETCD_VIEW_ON_QUORUM),
     (keys::TOLD_WAITS_COMMIT, keys::ETCD_VIEW_WAITS_COMMIT),
-    (keys::REPORT_WINDOW_HOLDS_BACK, keys::ETCD_VIEW_WINDOW_HOLDS_BACK),
+    (keys::TOLD_WINDOW_HOLDS_BACK, keys::ETCD_VIEW_WINDOW_HOLDS_BACK),
 ];
 
 /// Returns the key of the text for a sentence in a view.

@@ -23,7 +23,7 @@ use cluster::view::{NodeView, ProgressView};
 use i18n::{Key, Locale, args, keys};
 use raft_core::{Index, NodeId};
 use story::format::Depth;
-use story::{StepDescription, StepSubject};
+use story::{StepReports, StepSubject};
 use timeline::Timeline;
 use timeline::journal::RepairScope;
 
@@ -61,8 +61,8 @@ pub struct Narrated {
 
 impl Narrated {
     /// Returns the subject of a step's headline, with `is_leading` set.
-    pub fn of_headline(step: &StepDescription) -> Self {
-        let StepSubject { nodes, entry, indexes, message, .. } = step.subject().clone();
+    pub fn of_headline(step: &StepReports) -> Self {
+        let StepSubject { nodes, entry, indexes, message, .. } = step.subject.clone();
         Narrated {
             nodes,
             entry,
@@ -100,7 +100,7 @@ impl<'a> DiagramContext<'a> {
         let read_only = !run.lab().is_interactive();
         let step = story::describe_step(run.lab(), run.events(), depth);
         DiagramContext {
-            run: RunContext::new(run, step.subject()),
+            run: RunContext::new(run, &step.subject),
             selection: SelectionContext { read_only, ..SelectionContext::default() },
             network: NetworkContext::default(),
             lesson: LessonContext::free_play(),

@@ -31,7 +31,7 @@ use crate::store::study::predict::QuestionCard;
 use crate::subject::{Layer, Layers};
 use analysis::why::Answer;
 use outline::history::Conclusion;
-use story::StepDescription;
+use story::StepReports;
 use view::ViewState;
 
 /// Read-only queries about what is on screen. It does not expose the underlying state.
@@ -122,11 +122,7 @@ impl<'a> Screen<'a> {
     }
 
     /// Returns the result that replaces the headline of `step`, the narration on screen.
-    pub(crate) fn conclusion(
-        &self,
-        playback: &Playback,
-        step: &StepDescription,
-    ) -> Option<Conclusion> {
+    pub(crate) fn conclusion(&self, playback: &Playback, step: &StepReports) -> Option<Conclusion> {
         let is_current = playback.narrated_position(self.run) == self.run.position();
         if !self.reveals_outcomes() || !is_current || self.source_layout().is_some() {
             return None;

@@ -7,15 +7,15 @@ mod telling;
 mod tests;
 
 use crate::action::StartAction;
-use crate::i18n::{Locale, Sentence, args, keys};
+use crate::i18n::{Key, Locale, args, keys};
 use crate::store::base::prefs::Depth;
 use crate::store::run::playback::Playback;
 use crate::store::run::player;
 use crate::store::run::selection::Selection;
 use crate::store::screen::Screen;
 use crate::view_model::Scene;
-use ::story::StepDescription;
 use ::story::rich_text::{RichText, Segment, plain};
+use ::story::{StepReports, Suggestion};
 use cluster::event::{Event, MachineEvent, NetworkEvent};
 use cluster::input::Input;
 use cluster::input::MessageInput::Deliver;
@@ -114,7 +114,7 @@ pub fn narration(
     // receiver will do, and the rule that a leader commits only entries of its own term says what
     // it will do with an acknowledgement.
     let is_send = |event: &Event| matches!(event, Event::Network(NetworkEvent::Sent { .. }));
-    let states_own_term_rule = description.reasons.contains(&Sentence::OlderWhy);
+    let states_own_term_rule = description.reasons.contains(&keys::TOLD_OLDER_WHY);
     let foretells = holds_back
         && (states_own_term_rule || is_past || scene.run.timeline.events().iter().any(is_send));
     let is_at_end = scene.run.timeline.position() == scene.run.timeline.len();
@@ -142,7 +142,7 @@ pub fn narration(
     let next_input = scene.run.next_recorded_input();
     let mut vm = NarrationVm {
         cause,
-        nodes: description.subject().nodes.clone(),
+        nodes: description.subject.nodes.clone(),
         headline,
         is_authored: false,
         is_result: false,
@@ -156,7 +156,7 @@ pub fn narration(
         definition: scene.run.definition(&description, locale, scene.depth),
         explanation,
         next,
-        suggests_step: description.suggests_step,
+        suggests_step: description.suggests_step(),
         offer: offer(scene, screen, playback, &description, has_missed_hint),
         next_input_note: next_input
             .map(|it| locale.format(keys::STORY_REPEATS, args![input = it.text(locale)])),
@@ -174,7 +174,7 @@ fn with_captions(
     scene: Scene,
     screen: Screen,
     playback: &Playback,
-    description: &StepDescription,
+    description: &StepReports,
     mut vm: NarrationVm,
 ) -> NarrationVm {
     let (locale, holds_back) = (scene.locale, screen.holds_back_answers());
@@ -236,12 +236,13 @@ fn offer(
     scene: Scene,
     screen: Screen,
     playback: &Playback,
-    description: &StepDescription,
+    description: &StepReports,
     has_missed_hint: bool,
 ) -> Option<Offer> {
     let is_at_end = scene.position() == scene.run.timeline.len();
     let is_about_backoff = || {
-        description.headline == Sentence::ProbeSent || screen.illustration().tells_backoff(playback)
+        description.headline == keys::TOLD_PROBE_SENT
+            || screen.illustration().tells_backoff(playback)
     };
     if scene.run.next_recorded_input().is_some() {
         Some(Offer::Fork)
@@ -271,17 +272,19 @@ fn offer(
 
 /// Adjusts the suggestion to the run. It suggests the next stop of a tour. Returns `false` for a
 /// suggestion to step if the run has no step left.
-fn suggest_for_the_run(scene: Scene, description: &mut StepDescription, is_at_end: bool) -> bool {
+fn suggest_for_the_run(scene: Scene, description: &mut StepReports, is_at_end: bool) -> bool {
+    let to_step = |sentence| Some(Suggestion { sentence, steps_forward: true });
     if scene.run.can_start_tour() {
-        (description.suggests_step, description.suggestion) = (true, Some(Sentence::FromStartNext));
+        description.suggestion = to_step(keys::TOLD_FROM_START_NEXT);
     } else if scene.run.has_tour_ahead() {
-        (description.suggests_step, description.suggestion) = (true, Some(Sentence::OnNext));
-    } else if description.suggests_step
+        description.suggestion = to_step(keys::TOLD_ON_NEXT);
+    } else if description.suggests_step()
         && is_at_end
         && !scene.run.user.has_input
         && scene.run.timeline.lab().peek().is_none()
     {
-        description.suggests_step = false;
+        description.suggestion =
+            description.suggestion.map(|it| Suggestion { steps_forward: false, ..it });
         return false;
     }
     true
@@ -289,7 +292,7 @@ fn suggest_for_the_run(scene: Scene, description: &mut StepDescription, is_at_en
 
 impl NarrationVm {
     /// Makes `result` the headline. The step's own headline precedes it if it tells an event.
-    fn concluded(mut self, result: Conclusion, step: &StepDescription, locale: Locale) -> Self {
+    fn concluded(mut self, result: Conclusion, step: &StepReports, locale: Locale) -> Self {
         self.more = step.reports_in_order().map(|it| it.render_report(locale)).collect();
         if step.is_quiet() {
             self.more.clear();
@@ -355,14 +358,14 @@ fn suggestion(
     screen: Screen,
     playback: &Playback,
     selection: &Selection,
-    description: &StepDescription,
+    description: &StepReports,
 ) -> RichText {
     let locale = scene.locale;
     let starts_time =
         |sentence| matches!(sentence, keys::TOLD_PLAY_NEXT | keys::TOLD_CRASH_LED_NEXT);
     let next =
         description.suggestion_key().filter(|it| scene.run.can_pass_time() || !starts_time(*it));
-    let mut next = next.map(|it| description.render_key(locale, it)).unwrap_or_default();
+    let mut next = next.map(|it| description.render(locale, it)).unwrap_or_default();
     let has_shortcuts = scene.accepts_input && !screen.ignores_characters();
     if !has_shortcuts && next.iter().any(is_character_key) {
         next.clear();
@@ -370,7 +373,7 @@ fn suggestion(
     if let Some(note) = selection_note(scene, selection, description, &next) {
         next.extend([::story::rich_text::space(locale), Segment::Plain(note)]);
     }
-    if description.suggests_step && playback.is_paused_after_input(scene.run) {
+    if description.suggests_step() && playback.is_paused_after_input(scene.run) {
         next.extend([
             ::story::rich_text::space(locale),
             Segment::Plain(scene.text(keys::STORY_PAUSED)),
@@ -381,8 +384,8 @@ fn suggestion(
 
 /// Returns whether a headline says that a quorum has persisted an entry, before the leader has
 /// decided whether the entry is committed.
-fn announces_commit(headline: Sentence) -> bool {
-    matches!(headline, Sentence::Committed | Sentence::CommittedJoint | Sentence::Older)
+fn announces_commit(headline: Key) -> bool {
+    matches!(headline, keys::TOLD_COMMITTED | keys::TOLD_COMMITTED_JOINT | keys::TOLD_OLDER)
 }
 
 fn is_character_key(segment: &Segment) -> bool {
@@ -416,7 +419,7 @@ fn restarts_behind(scene: Scene) -> bool {
 fn selection_note(
     scene: Scene,
     selection: &Selection,
-    description: &StepDescription,
+    description: &StepReports,
     suggestion: &RichText,
 ) -> Option<String> {
     let (key, target) = suggestion.iter().find_map(|segment| match segment {

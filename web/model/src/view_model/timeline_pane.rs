@@ -138,7 +138,7 @@ pub fn timeline(
     let presentation = &view.presentation;
     let tall = presentation.tall_timeline;
     let subject = if tall {
-        playback.narrated_step(scene.run, scene.depth).subject().clone()
+        playback.narrated_step(scene.run, scene.depth).subject.clone()
     } else {
         Default::default()
     };

@@ -20,7 +20,7 @@ use diagram::MessageStyle;
 use diagram::style::{Hue, hue};
 use diagram::transit::MessageState;
 use raft_core::StateType;
-use story::StepDescription;
+use story::Report;
 use story::rich_text::plain;
 use story::why::Waiting;
 
@@ -274,7 +274,7 @@ fn text(scene: Scene, answer: &Answer, at: usize) -> Option<ReasonVm> {
         Some(message) => step.explain_message(row.effect.node, message),
         None => step.explain(),
     };
-    let sentence = |it: StepDescription| it.headline_text(scene.locale);
+    let sentence = |it: Report| it.headline_text(scene.locale);
     let reason = match row.relevance {
         Relevance::EndOfFault(flight) => {
             step.explain_link(flight.kind, flight.from, flight.to).map(sentence)?

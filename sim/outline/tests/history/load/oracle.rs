@@ -76,7 +76,7 @@ impl Record {
         self.past.read(run);
         let now = run.lab().now_ms();
         if let Some(cluster::input::Input::Load { rate, .. }) = run.last_input() {
-            self.rates.push((now, rate));
+            self.rates.insert(now, rate);
         }
         for event in run.events() {
             match event {

@@ -76,15 +76,15 @@ impl Change<'_> {
         let disk = self.after;
         Some(match variable {
             Variable::Term => self
-                .draft(REPORT_TERM_NOT_SYNCED)
+                .draft(TOLD_TERM_NOT_SYNCED)
                 .with_args(typed_args![earlier_term = was.term, term = disk.term]),
             Variable::Committed => self
-                .draft(REPORT_COMMIT_NOT_SYNCED)
+                .draft(TOLD_COMMIT_NOT_SYNCED)
                 .with_args(typed_args![old_commit = was.commit, commit = disk.log.committed])
                 .reason(crate::headline::machines::why_commit_is_lost(self.step, disk, was)),
-            Variable::Applied | Variable::LastApplied => self.draft(REPORT_STATE_IN_MEMORY),
+            Variable::Applied | Variable::LastApplied => self.draft(TOLD_STATE_IN_MEMORY),
             Variable::Role | Variable::Entry(_) => return None,
-            _ => self.draft(REPORT_PROGRESS_IN_MEMORY),
+            _ => self.draft(TOLD_PROGRESS_IN_MEMORY),
         })
     }
 
@@ -94,7 +94,7 @@ impl Change<'_> {
             let is_effect =
                 matches!(variable, Variable::Term | Variable::Committed | Variable::Entry(_));
             let draft =
-                self.draft(REPORT_BOOTSTRAPS_WHY).with_args(typed_args![last = node.log.last]);
+                self.draft(TOLD_BOOTSTRAPS_WHY).with_args(typed_args![last = node.log.last]);
             return is_effect.then_some(draft);
         }
         let snapshot = self.step.lab.cluster()?.replay(node.id)?.snapshot.index;
@@ -103,21 +103,19 @@ impl Change<'_> {
             self.draft(sentence).with_args(args)
         };
         Some(match variable {
-            Variable::Role if voters(node).contains(&node.id) => draft(REPORT_ROLE_NOT_STORED),
-            Variable::Term => draft(REPORT_READS_TERM),
+            Variable::Role if voters(node).contains(&node.id) => draft(TOLD_ROLE_NOT_STORED),
+            Variable::Term => draft(TOLD_READS_TERM),
             Variable::Committed => {
-                restarts::with_commit_at_crash(self.step, draft(REPORT_COMMIT_FORGOTTEN), node)
-                    .fall_back_to(REPORT_READS_COMMIT)
+                restarts::with_commit_at_crash(self.step, draft(TOLD_COMMIT_FORGOTTEN), node)
+                    .fall_back_to(TOLD_READS_COMMIT)
             }
             Variable::Entry(index) if index > snapshot => {
                 let theirs = self.step.term_at(node.id, index)?;
-                draft(REPORT_READS_ENTRY).with_args(typed_args![index, theirs])
+                draft(TOLD_READS_ENTRY).with_args(typed_args![index, theirs])
             }
-            Variable::Applied | Variable::LastApplied if snapshot == 0 => {
-                draft(REPORT_STARTS_EMPTY)
-            }
+            Variable::Applied | Variable::LastApplied if snapshot == 0 => draft(TOLD_STARTS_EMPTY),
             Variable::Applied | Variable::LastApplied | Variable::Entry(_) => {
-                draft(REPORT_RESTART_SNAPSHOT)
+                draft(TOLD_RESTART_SNAPSHOT)
             }
             _ => return None,
         })
@@ -132,7 +130,7 @@ impl Change<'_> {
             return self.of_inactive_quorum();
         }
         if self.action.is_tick_of(after.id) {
-            return Some(self.draft(REPORT_TIMER_EXPIRED).with_args(typed_args![
+            return Some(self.draft(TOLD_TIMER_EXPIRED).with_args(typed_args![
                 elapsed = before.timers.election_elapsed + 1,
                 timeout = before.timers.randomized_election_timeout
             ]));
@@ -144,10 +142,10 @@ impl Change<'_> {
         let draft =
             |key| self.draft_about(message, key).with_args(typed_args![earlier_term = before.term]);
         if before.term < after.term {
-            Some(draft(REPORT_LATER_TERM))
+            Some(draft(TOLD_LATER_TERM))
         } else {
             let follows = before.role != StateType::Follower && votes::is_from_leader(message.kind);
-            follows.then(|| draft(REPORT_SAME_TERM))
+            follows.then(|| draft(TOLD_OWN_TERM_MESSAGE))
         }
     }
 
@@ -158,7 +156,7 @@ impl Change<'_> {
         let electors = Vec::from_iter(voters(self.after).into_iter().filter(has_voted));
         let count = self.step.count_voters(self.after, &electors);
         count.is_quorum.then(|| {
-            let draft = self.draft(REPORT_VOTES_REACH_QUORUM).with_count(count);
+            let draft = self.draft(TOLD_VOTES_REACH_QUORUM).with_count(count);
             draft.with_args(typed_args![holders = electors])
         })
     }
@@ -170,7 +168,7 @@ impl Change<'_> {
             voters(self.before).into_iter().partition(is_active);
         let count = self.step.count_voters(self.before, &active);
         (!count.is_quorum && !silent.is_empty()).then(|| {
-            let draft = self.draft(REPORT_QUORUM_INACTIVE).with_count(count);
+            let draft = self.draft(TOLD_QUORUM_INACTIVE).with_count(count);
             draft.with_args(typed_args![missing = silent])
         })
     }
@@ -178,7 +176,7 @@ impl Change<'_> {
     fn of_commit(&self) -> Option<Draft> {
         let (old, last) = (self.before.log.committed, self.after.log.committed);
         if self.action.has_logged(|it| matches!(it, RaftEvent::RestoredSnapshot { .. })) {
-            let draft = self.draft(REPORT_SNAPSHOT_COMMITS);
+            let draft = self.draft(TOLD_SNAPSHOT_COMMITS);
             return Some(
                 self.with_compaction(draft.with_args(typed_args![old_index = old, last]), old),
             );
@@ -187,7 +185,7 @@ impl Change<'_> {
         holders.retain(|id| voters(self.after).contains(id));
         let count = self.step.count_voters(self.after, &holders);
         count.is_quorum.then(|| {
-            let draft = self.draft(REPORT_MATCH_REACHES_QUORUM).with_count(count);
+            let draft = self.draft(TOLD_MATCH_REACHES_QUORUM).with_count(count);
             draft.with_args(typed_args![holders, last])
         })
     }
@@ -199,7 +197,7 @@ impl Change<'_> {
             _ => (before.machine, after.machine),
         };
         if variable == Variable::Applied && self.after.host.is_server() && after.machine < last {
-            let draft = self.draft(REPORT_APPLIED_AHEAD_WHY);
+            let draft = self.draft(TOLD_APPLIED_AHEAD_WHY);
             return Some(draft.with_args(typed_args![machine = after.machine]));
         }
         let is_snapshot = match variable {
@@ -210,10 +208,10 @@ impl Change<'_> {
         let args = typed_args![old_index = old, last, commit = after.committed];
         Some(match variable {
             _ if is_snapshot => {
-                self.with_compaction(self.draft(REPORT_SNAPSHOT_APPLIES).with_args(args), old)
+                self.with_compaction(self.draft(TOLD_SNAPSHOT_APPLIES).with_args(args), old)
             }
-            Variable::Applied => self.draft(REPORT_STATE_MACHINE_DONE).with_args(args),
-            _ => self.draft(REPORT_APPLY_DUE).with_args(args),
+            Variable::Applied => self.draft(TOLD_STATE_MACHINE_DONE).with_args(args),
+            _ => self.draft(TOLD_APPLY_DUE).with_args(args),
         })
     }
 
@@ -224,7 +222,7 @@ impl Change<'_> {
         };
         draft
             .with_args(typed_args![leader = leader.id, first = leader.log.first])
-            .reason_if(index + 1 < leader.log.first, REPORT_LEADER_COMPACTED)
+            .reason_if(index + 1 < leader.log.first, TOLD_LEADER_COMPACTED)
     }
 
     fn of_append(&self) -> Option<Draft> {
@@ -237,12 +235,12 @@ impl Change<'_> {
             )
         };
         match self.message().filter(|it| it.kind == MessageType::MsgApp) {
-            Some(append) if append.index == 0 => Some(self.draft_about(append, REPORT_NO_PREVIOUS)),
-            Some(append) => Some(self.draft_about(append, REPORT_PREVIOUS_MATCHES)),
+            Some(append) if append.index == 0 => Some(self.draft_about(append, TOLD_NO_PREVIOUS)),
+            Some(append) => Some(self.draft_about(append, TOLD_PREVIOUS_MATCHES)),
             // The report says why the leader appends an entry that no client has proposed.
             None if self.action.has_logged(is_own_choice) => None,
             None => {
-                let draft = self.draft(REPORT_LEADER_SETS_TERM);
+                let draft = self.draft(TOLD_LEADER_SETS_TERM);
                 Some(draft.with_args(typed_args![term = self.after.term]))
             }
         }
@@ -252,23 +250,23 @@ impl Change<'_> {
         let follower = follower_of(variable)?;
         let Some(row) = self.step.progress(self.after.id, follower) else {
             let has_stepped_down = self.after.role != StateType::Leader;
-            return has_stepped_down.then(|| self.draft(REPORT_PROGRESS_IN_MEMORY));
+            return has_stepped_down.then(|| self.draft(TOLD_PROGRESS_IN_MEMORY));
         };
         let sentence = match (event, variable) {
             _ if follower == self.after.id => return None,
-            (Event::Node(NodeEvent::RoleChanged { .. }), _) => REPORT_PROGRESS_STARTS,
+            (Event::Node(NodeEvent::RoleChanged { .. }), _) => TOLD_PROGRESS_STARTS,
             (Event::Log(LogEvent::ProgressChanged { .. }), Variable::Match(_))
                 if self.message().is_some() =>
             {
-                REPORT_ACKNOWLEDGES
+                TOLD_ACKNOWLEDGES
             }
             (Event::Log(LogEvent::ProgressChanged { before, .. }), Variable::Next(_))
                 if before.next < row.next && row.state == ProgressState::Replicate =>
             {
                 if row.next == row.matched + 1 {
-                    REPORT_NEXT_FOLLOWS_MATCH
+                    TOLD_NEXT_FOLLOWS_MATCH
                 } else {
-                    REPORT_NEXT_PASSES_QUEUED
+                    TOLD_NEXT_PASSES_QUEUED
                 }
             }
             _ => return None,

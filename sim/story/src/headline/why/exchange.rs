@@ -79,7 +79,7 @@ impl Exchange<'_> {
     /// A message in progress can still end the wait, so it comes before any that has ended.
     fn follow(&mut self) {
         if self.peer == self.node {
-            self.add(self.peer, (REPORT_OBSTACLE_OWN_WRITE, fact::writing));
+            self.add(self.peer, (TOLD_OBSTACLE_OWN_WRITE, fact::writing));
             return self.add_standstill(self.peer);
         }
         let responses = in_progress(self.step, self.peer, self.node);
@@ -103,7 +103,7 @@ impl Exchange<'_> {
         let latest = self.flights(self.peer, self.node, self.wait.kinds).next();
         match latest.and_then(|it| self.replay_end(it)).filter(Replay::is_loss) {
             Some(loss) => self.add_ending(&loss),
-            None => self.add(self.peer, (REPORT_OBSTACLE_SILENT, fact::silent)),
+            None => self.add(self.peer, (TOLD_OBSTACLE_SILENT, fact::silent)),
         }
         self.add_standstill(self.peer);
     }
@@ -119,19 +119,19 @@ impl Exchange<'_> {
             *place == Place::Sender || latest.is_none_or(|flight| flight.id == it.id)
         };
         if let Some((place, message)) = pending.iter().rfind(is_latest) {
-            self.add(self.peer, (REPORT_OBSTACLE_SHORT, fact::lagging));
+            self.add(self.peer, (TOLD_OBSTACLE_SHORT, fact::lagging));
             return self.add_request(*place, message);
         }
         let end = latest.and_then(|it| self.replay_end(it));
         let Some(end) = end.filter(|it| it.message.term == request.term) else {
             // A timeline can start in the middle of a run.
             if self.timeline.position() > 0 {
-                self.add(self.peer, (REPORT_OBSTACLE_UNASKED, fact::unasked));
+                self.add(self.peer, (TOLD_OBSTACLE_UNASKED, fact::unasked));
             }
             return;
         };
         if !reaches(&end.message, request) {
-            self.add(self.peer, (REPORT_OBSTACLE_SHORT, fact::lagging));
+            self.add(self.peer, (TOLD_OBSTACLE_SHORT, fact::lagging));
         }
         if end.is_loss() { self.add_ending(&end) } else { self.follow_response(&end) }
     }
@@ -157,7 +157,7 @@ impl Exchange<'_> {
             Some(end) => self.add_ending(&end),
             // Only a crash removes a message from the queue without sending it.
             None if was_queued && sent.is_none() => {
-                self.add(self.peer, (REPORT_OBSTACLE_CRASHED, fact::crashed));
+                self.add(self.peer, (TOLD_OBSTACLE_CRASHED, fact::crashed));
             }
             None => self.add_ending(delivery),
         }
@@ -165,13 +165,11 @@ impl Exchange<'_> {
 
     fn add_response(&mut self, place: Place, response: &MessageView) {
         let obstacle = match place {
-            Place::Inbox => (REPORT_OBSTACLE_INBOX, fact::arrived),
-            Place::Network if response.held => (REPORT_OBSTACLE_HELD, fact::held),
-            Place::Network => (REPORT_OBSTACLE_IN_FLIGHT, fact::responding),
-            Place::Sender if self.waits_for_fsync(response) => {
-                (REPORT_OBSTACLE_FSYNC, fact::syncing)
-            }
-            Place::Sender => (REPORT_OBSTACLE_UNSENT, fact::sending),
+            Place::Inbox => (TOLD_OBSTACLE_INBOX, fact::arrived),
+            Place::Network if response.held => (TOLD_OBSTACLE_HELD, fact::held),
+            Place::Network => (TOLD_OBSTACLE_IN_FLIGHT, fact::responding),
+            Place::Sender if self.waits_for_fsync(response) => (TOLD_OBSTACLE_FSYNC, fact::syncing),
+            Place::Sender => (TOLD_OBSTACLE_UNSENT, fact::sending),
         };
         self.add(self.peer, obstacle);
         self.findings.snapshot = snapshot_index(response);
@@ -186,14 +184,14 @@ impl Exchange<'_> {
     /// Says that a response in progress is a rejection, and what keeps the peer from accepting.
     fn add_rejection(&mut self, response: &MessageView) {
         if response.kind != MsgAppResp {
-            return self.add(self.peer, (REPORT_OBSTACLE_DENIAL, fact::denying));
+            return self.add(self.peer, (TOLD_OBSTACLE_DENIAL, fact::denying));
         }
-        self.add(self.peer, (REPORT_OBSTACLE_REJECTION, fact::rejecting));
+        self.add(self.peer, (TOLD_OBSTACLE_REJECTION, fact::rejecting));
         let row = self.step.progress(self.node, self.peer);
         if row.is_some_and(|it| it.matched == response.index && it.next == it.matched + 1) {
-            self.add(self.peer, (REPORT_OBSTACLE_NEXT_AT_LIMIT, fact::limited));
+            self.add(self.peer, (TOLD_OBSTACLE_NEXT_AT_LIMIT, fact::limited));
         } else if self.wait.request.as_ref().is_some_and(|it| self.has_lost_entry(it)) {
-            self.add(self.peer, (REPORT_OBSTACLE_GAP, fact::with_gap));
+            self.add(self.peer, (TOLD_OBSTACLE_GAP, fact::with_gap));
         }
     }
 
@@ -211,15 +209,15 @@ impl Exchange<'_> {
 
     fn add_request(&mut self, place: Place, request: &MessageView) {
         let obstacle = match place {
-            Place::Inbox => (REPORT_OBSTACLE_REQUEST_INBOX, fact::unread),
-            Place::Network if request.held => (REPORT_OBSTACLE_REQUEST_HELD, fact::withheld),
-            Place::Network => (REPORT_OBSTACLE_REQUEST_IN_FLIGHT, fact::receiving),
-            Place::Sender => (REPORT_OBSTACLE_REQUEST_UNSENT, fact::addressed),
+            Place::Inbox => (TOLD_OBSTACLE_REQUEST_INBOX, fact::unread),
+            Place::Network if request.held => (TOLD_OBSTACLE_REQUEST_HELD, fact::withheld),
+            Place::Network => (TOLD_OBSTACLE_REQUEST_IN_FLIGHT, fact::receiving),
+            Place::Sender => (TOLD_OBSTACLE_REQUEST_UNSENT, fact::addressed),
         };
         self.findings.requests.push(request.kind);
         self.add(self.peer, obstacle);
         if self.step.node(self.peer).is_some_and(|it| !it.up) {
-            self.add(self.peer, (REPORT_OBSTACLE_RECIPIENT_DOWN, fact::down));
+            self.add(self.peer, (TOLD_OBSTACLE_RECIPIENT_DOWN, fact::down));
         }
         if place == Place::Sender {
             self.add_standstill(self.node);
@@ -230,10 +228,10 @@ impl Exchange<'_> {
     fn add_standstill(&mut self, id: NodeId) {
         match self.step.node(id) {
             Some(node) if node.paused && id != self.node => {
-                self.add(id, (REPORT_OBSTACLE_PAUSED, fact::paused));
+                self.add(id, (TOLD_OBSTACLE_PAUSED, fact::paused));
             }
             Some(node) if waits_for_disk(node) => {
-                self.add(id, (REPORT_OBSTACLE_STALLED, fact::stalled))
+                self.add(id, (TOLD_OBSTACLE_STALLED, fact::stalled))
             }
             _ => {}
         }

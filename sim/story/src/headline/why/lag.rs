@@ -22,11 +22,11 @@ pub(super) fn for_learning(step: &StepContext, node: &NodeView) -> Option<Wait> 
     };
     let has_entry = node.up && index <= node.log.last;
     let Some(&leader) = step.leaders().first().filter(|it| it.term >= node.term) else {
-        return has_entry.then(|| Wait::without_messages(draft(REPORT_WAITS_FOR_LEADER)));
+        return has_entry.then(|| Wait::without_messages(draft(TOLD_WAITS_FOR_LEADER)));
     };
     let args = typed_args![leader = leader.id, known = leader.log.committed];
     if leader.log.committed < index {
-        let draft = draft(REPORT_WAITS_FOR_LEADERS_COMMIT).with_args(args);
+        let draft = draft(TOLD_WAITS_FOR_LEADERS_COMMIT).with_args(args);
         return has_entry.then(|| Wait::without_messages(draft));
     }
     let row = step.progress(leader.id, node.id);
@@ -37,15 +37,15 @@ pub(super) fn for_learning(step: &StepContext, node: &NodeView) -> Option<Wait> 
     };
     let is_compacted = lacks_entry && index < leader.log.first;
     let reason = match row {
-        None => REPORT_NOT_LEADERS_MEMBER,
-        Some(_) if is_compacted => REPORT_LACKS_COMPACTED,
-        Some(_) if lacks_entry => REPORT_LACKS_COMMITTED,
-        Some(_) if matched < index => REPORT_HEARTBEAT_CANNOT_TELL,
-        Some(_) => REPORT_NEXT_MESSAGE_TELLS,
+        None => TOLD_NOT_LEADERS_MEMBER,
+        Some(_) if is_compacted => TOLD_LACKS_COMPACTED,
+        Some(_) if lacks_entry => TOLD_LACKS_COMMITTED,
+        Some(_) if matched < index => TOLD_HEARTBEAT_CANNOT_TELL,
+        Some(_) => TOLD_NEXT_MESSAGE_TELLS,
     };
     let term = leader.term;
     node.up.then(|| Wait {
-        draft: draft(REPORT_WAITS_TO_LEARN)
+        draft: draft(TOLD_WAITS_TO_LEARN)
             .with_args(args)
             .with_args(typed_args![matched])
             .reason(reason),
@@ -73,14 +73,14 @@ pub(super) fn for_apply(step: &StepContext, node: &NodeView, variable: Variable)
     let is_synchronous = !node.host.is_async();
     let has_ready = node.host.stage.is_some_and(|stage| stage != HostStage::TakeReady);
     let reason = match () {
-        () if done < log.machine => REPORT_APPLY_UNREPORTED,
-        () if done < log.snapshot.0 => REPORT_APPLY_AFTER_SNAPSHOT,
-        () if done < log.applying => REPORT_APPLY_TAKEN,
-        () if applying::awaits_own_write(node) => REPORT_APPLY_UNSTABLE,
-        () if is_synchronous && has_ready => REPORT_APPLY_AFTER_READY,
-        () => REPORT_APPLY_NEXT_READY,
+        () if done < log.machine => TOLD_APPLY_UNREPORTED,
+        () if done < log.snapshot.0 => TOLD_APPLY_AFTER_SNAPSHOT,
+        () if done < log.applying => TOLD_APPLY_TAKEN,
+        () if applying::awaits_own_write(node) => TOLD_APPLY_UNSTABLE,
+        () if is_synchronous && has_ready => TOLD_APPLY_AFTER_READY,
+        () => TOLD_APPLY_NEXT_READY,
     };
-    let needs_disk = matches!(reason, REPORT_APPLY_AFTER_SNAPSHOT | REPORT_APPLY_UNSTABLE);
+    let needs_disk = matches!(reason, TOLD_APPLY_AFTER_SNAPSHOT | TOLD_APPLY_UNSTABLE);
     let args = typed_args![
         node = node.id,
         committed = log.committed,
@@ -91,8 +91,8 @@ pub(super) fn for_apply(step: &StepContext, node: &NodeView, variable: Variable)
     ];
     let applies_in_loop = node.host.threads.is_empty();
     let is_stalled = waits_for_disk(node) && (applies_in_loop || needs_disk);
-    let draft = Draft::new(REPORT_WAITS_TO_APPLY, args).reason(reason);
-    Some(Wait::without_messages(draft.reason_if(is_stalled, REPORT_APPLY_STALLED)))
+    let draft = Draft::new(TOLD_WAITS_TO_APPLY, args).reason(reason);
+    Some(Wait::without_messages(draft.reason_if(is_stalled, TOLD_APPLY_STALLED)))
 }
 
 /// Says why a learner is not a voter: it has no promotion, or has not applied that entry yet.
@@ -103,15 +103,15 @@ pub(super) fn for_promotion(step: &StepContext, node: &NodeView) -> Option<Wait>
     let mut logs = [node].into_iter().chain(step.leaders());
     let Some(change) = logs.find_map(|owner| promotion_in(step, owner, node.id, node.log.machine))
     else {
-        let draft = Draft::new(REPORT_STAYS_LEARNER, typed_args![node = node.id]);
-        return Some(Wait::without_messages(draft.reason(REPORT_LEARNER_RULE)));
+        let draft = Draft::new(TOLD_STAYS_LEARNER, typed_args![node = node.id]);
+        return Some(Wait::without_messages(draft.reason(TOLD_LEARNER_RULE)));
     };
     let wait = if change <= node.log.committed {
         for_apply(step, node, Variable::LastApplied)
     } else {
         for_learning(step, node)
     };
-    let draft = Draft::new(REPORT_WAITS_FOR_PROMOTION, typed_args![node = node.id, change]);
+    let draft = Draft::new(TOLD_WAITS_FOR_PROMOTION, typed_args![node = node.id, change]);
     Some(match wait {
         Some(wait) => Wait { draft: draft.because(wait.draft), ..wait },
         None => Wait::without_messages(draft),

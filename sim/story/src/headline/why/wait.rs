@@ -62,7 +62,7 @@ fn for_commit(step: &StepContext, leader: &NodeView) -> Option<Wait> {
     let countable = open.iter().find(|it| it.term == term || counts_any_term);
     let args = typed_args![node = leader.id, first, term];
     let Some(index) = countable.map(|entry| entry.index) else {
-        let wait = Wait::without_messages(Draft::new(REPORT_WAITS_FOR_OWN_ENTRY, args));
+        let wait = Wait::without_messages(Draft::new(TOLD_WAITS_FOR_OWN_ENTRY, args));
         return (!open.is_empty()).then_some(wait);
     };
     let acknowledgers = replication::acknowledgers(leader, index);
@@ -71,12 +71,12 @@ fn for_commit(step: &StepContext, leader: &NodeView) -> Option<Wait> {
     missing.retain(|id| !acknowledgers.contains(id));
     let learners = &leader.config.learners;
     (!count.is_quorum).then(|| Wait {
-        draft: vocabulary::draft(step, REPORT_WAITS_TO_COMMIT, args)
+        draft: vocabulary::draft(step, TOLD_WAITS_TO_COMMIT, args)
             .with_args(typed_args![index, learners = learners.clone()])
             .with_count(count)
-            .reason(REPORT_EARLIER_ENTRIES_WAIT)
-            .reason(REPORT_MISSES_ACKNOWLEDGEMENT)
-            .reason_if(!learners.is_empty(), REPORT_LEARNERS_UNCOUNTED),
+            .reason(TOLD_EARLIER_ENTRIES_WAIT)
+            .reason(TOLD_MISSES_ACKNOWLEDGEMENT)
+            .reason_if(!learners.is_empty(), TOLD_LEARNERS_UNCOUNTED),
         missing: missing.into_iter().collect(),
         helps: acknowledges(term, index),
         awaited: WORD_AN_ACKNOWLEDGEMENT,
@@ -94,10 +94,10 @@ fn for_transfer(step: &StepContext, leader: &NodeView) -> Option<Wait> {
     let target = Some(leader.lead_transferee).filter(|id| *id != NONE)?;
     let (term, index) = (leader.term, leader.log.last);
     let args = typed_args![node = leader.id, peer = target];
-    let draft = vocabulary::draft(step, REPORT_WAITS_FOR_TRANSFER, args);
+    let draft = vocabulary::draft(step, TOLD_WAITS_FOR_TRANSFER, args);
     Some(if step.progress(leader.id, target)?.matched < index {
         Wait {
-            draft: draft.with_args(typed_args![index]).reason(REPORT_TRANSFER_NEEDS_LOG),
+            draft: draft.with_args(typed_args![index]).reason(TOLD_TRANSFER_NEEDS_LOG),
             missing: vec![target],
             helps: acknowledges(term, index),
             awaited: WORD_AN_ACKNOWLEDGEMENT,
@@ -106,7 +106,7 @@ fn for_transfer(step: &StepContext, leader: &NodeView) -> Option<Wait> {
         }
     } else {
         Wait {
-            draft: draft.reason(REPORT_TRANSFER_NEEDS_ELECTION),
+            draft: draft.reason(TOLD_TRANSFER_NEEDS_ELECTION),
             missing: vec![target],
             helps: Box::new(move |it| it.kind == MsgVote && it.term > term),
             awaited: WORD_A_LATER_MESSAGE,
@@ -131,8 +131,8 @@ fn for_votes(step: &StepContext, candidate: &NodeView) -> Option<Wait> {
     (!missing.is_empty()).then(|| Wait {
         draft: elections::vote_count_draft(step, candidate)
             .with_args(args)
-            .reason_if(is_denied, REPORT_DENIED_BY)
-            .reason(REPORT_MISSES_VOTE),
+            .reason_if(is_denied, TOLD_DENIED_BY)
+            .reason(TOLD_MISSES_VOTE),
         missing,
         helps: Box::new(move |it| (it.kind, it.term) == (response[0], term)),
         awaited: WORD_A_RESPONSE,
@@ -152,9 +152,9 @@ fn for_successor(step: &StepContext, leader: &NodeView) -> Option<Wait> {
     ];
     let is_member = step.progress(successor.id, leader.id).is_some();
     Some(Wait {
-        draft: Draft::new(REPORT_WAITS_FOR_SUCCESSOR, args)
-            .reason(REPORT_MISSES_LATER_TERM)
-            .reason_if(!is_member, REPORT_SUCCESSOR_OMITS),
+        draft: Draft::new(TOLD_WAITS_FOR_SUCCESSOR, args)
+            .reason(TOLD_MISSES_LATER_TERM)
+            .reason_if(!is_member, TOLD_SUCCESSOR_OMITS),
         missing: vec![successor.id],
         helps: Box::new(move |it| it.term > old && !matches!(it.kind, MsgVote | MsgPreVote)),
         awaited: WORD_A_LATER_MESSAGE,
@@ -166,13 +166,13 @@ fn for_successor(step: &StepContext, leader: &NodeView) -> Option<Wait> {
 fn for_progress(step: &StepContext, leader: &NodeView, row: &ProgressView) -> Option<Wait> {
     let (state, term, slots) = (row.state, leader.term, &row.inflights.slots);
     let (reason, index) = match state {
-        ProgressState::Probe => (REPORT_PAUSED_UNTIL_RESPONSE, 0),
-        ProgressState::Replicate => (REPORT_PAUSED_UNTIL_ACKNOWLEDGEMENT, *slots.first()?),
-        ProgressState::Snapshot => (REPORT_PAUSED_UNTIL_SNAPSHOT, row.pending_snapshot),
+        ProgressState::Probe => (TOLD_PAUSED_UNTIL_RESPONSE, 0),
+        ProgressState::Replicate => (TOLD_PAUSED_UNTIL_ACKNOWLEDGEMENT, *slots.first()?),
+        ProgressState::Snapshot => (TOLD_PAUSED_UNTIL_SNAPSHOT, row.pending_snapshot),
     };
     let args = typed_args![node = leader.id, peer = row.follower, count = slots.len(), index];
     (row.paused && row.follower != leader.id).then(|| Wait {
-        draft: vocabulary::draft(step, REPORT_WAITS_TO_SEND, args).reason(reason),
+        draft: vocabulary::draft(step, TOLD_WAITS_TO_SEND, args).reason(reason),
         missing: vec![row.follower],
         helps: Box::new(move |it| match it.kind {
             _ if it.term != term => false,

@@ -62,80 +62,78 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[REPORT_APPLIES_AGAIN], |j| {
+    (&[TOLD_APPLIES_AGAIN], |j| {
         j.applies_range() && j.range("applied").1 <= j.history("node").applied_before_crash
     }),
-    (&[REPORT_APPLIES_NEW_TOO], |j| {
+    (&[TOLD_APPLIES_NEW_TOO], |j| {
         let node = j.history("node");
         node.applied == j.number("last") && node.applied > node.applied_before_crash
     }),
-    (&[REPORT_APPLIES_FIRST], |j| {
+    (&[TOLD_APPLIES_FIRST], |j| {
         let leader = j.history("leader");
         j.applies_range() && leader.leads() && leader.applied < j.range("applied").0
     }),
-    (&[REPORT_APPLIES_FIRST_WHY], |j| j.history("leader").applied == j.number("behind")),
-    (&[REPORT_HOLDS_BACK], |j| {
+    (&[TOLD_APPLIES_FIRST_WHY], |j| j.history("leader").applied == j.number("behind")),
+    (&[TOLD_HOLDS_BACK], |j| {
         happened!(j, Node(NodeEvent::StageDone { node, stage: HostStage::TakeReady, .. })
             if *node == j.id("node"))
             && j.history("node").commit == j.number("committed")
             && j.last_received() == j.number("taken")
             && j.number("taken") < j.number("committed")
     }),
-    (&[REPORT_APPLY_LIMITED], |j| {
+    (&[TOLD_APPLY_LIMITED], |j| {
         let is_limited = j.oracle.lab.config().is_some_and(|it| {
             it.max_committed_size_per_ready > 0 || (1..u64::MAX).contains(&it.max_size_per_msg)
         });
         is_limited && !(j.writes_asynchronously() && j.is_unstable())
     }),
-    (&[REPORT_APPLY_UNSTABLE], |j| j.writes_asynchronously() && j.is_unstable()),
-    (&[REPORT_WAITS_TO_APPLY], |j| {
+    (&[TOLD_APPLY_UNSTABLE], |j| j.writes_asynchronously() && j.is_unstable()),
+    (&[TOLD_WAITS_TO_APPLY], |j| {
         let (node, done) = (j.history("node"), j.number("done"));
         node.commit == j.number("committed")
             && done < node.commit
             && [node.applied, j.node("node").log.applied].contains(&done)
     }),
-    (&[REPORT_APPLY_UNREPORTED], |j| {
+    (&[TOLD_APPLY_UNREPORTED], |j| {
         j.history("node").applied == j.number("machine") && j.number("done") < j.number("machine")
     }),
-    (&[REPORT_APPLY_AFTER_SNAPSHOT], |j| {
+    (&[TOLD_APPLY_AFTER_SNAPSHOT], |j| {
         let (node, snapshot) = (j.id("node"), j.number("snapshot"));
         j.history("node").applied < snapshot && j.oracle.entry_at(node, snapshot).is_none()
     }),
-    (&[REPORT_APPLY_TAKEN], |j| {
+    (&[TOLD_APPLY_TAKEN], |j| {
         (j.history("node").applied + 1..=j.last_received()).contains(&j.number("index"))
     }),
-    (&[REPORT_APPLY_AFTER_READY, REPORT_APPLY_NEXT_READY], |j| {
+    (&[TOLD_APPLY_AFTER_READY, TOLD_APPLY_NEXT_READY], |j| {
         j.last_received() + 1 == j.number("index")
     }),
-    (&[REPORT_APPLY_AFTER_READY], |j| j.node("node").host.stage.is_some()),
-    (&[REPORT_APPLY_STALLED], |j| j.history("node").is_stalled),
-    (&[REPORT_WAITS_FOR_LEADER, REPORT_WAITS_FOR_LEADERS_COMMIT, REPORT_WAITS_TO_LEARN], |j| {
+    (&[TOLD_APPLY_AFTER_READY], |j| j.node("node").host.stage.is_some()),
+    (&[TOLD_APPLY_STALLED], |j| j.history("node").is_stalled),
+    (&[TOLD_WAITS_FOR_LEADER, TOLD_WAITS_FOR_LEADERS_COMMIT, TOLD_WAITS_TO_LEARN], |j| {
         let commit = j.history("node").commit;
         (commit, commit + 1) == (j.number("committed"), j.number("index"))
     }),
-    (&[REPORT_WAITS_FOR_LEADER], |j| {
+    (&[TOLD_WAITS_FOR_LEADER], |j| {
         let mut nodes = j.oracle.history.nodes.values();
         j.history("node").term == j.number("term")
             && !nodes.any(|it| it.leads() && it.term >= j.number("term"))
     }),
-    (&[REPORT_WAITS_FOR_LEADERS_COMMIT], |j| {
+    (&[TOLD_WAITS_FOR_LEADERS_COMMIT], |j| {
         j.has_current_leader() && j.number("known") < j.number("index")
     }),
-    (&[REPORT_WAITS_TO_LEARN], |j| {
-        j.has_current_leader() && j.number("known") >= j.number("index")
-    }),
-    (&[REPORT_NOT_LEADERS_MEMBER], |j| !j.history("leader").has_member(j.id("node"))),
-    (&[REPORT_LACKS_COMMITTED], |j| !j.has_leaders_entry() && !j.lacks_compacted_entry()),
-    (&[REPORT_LACKS_COMPACTED], |j| j.lacks_compacted_entry()),
-    (&[REPORT_HEARTBEAT_CANNOT_TELL], |j| {
+    (&[TOLD_WAITS_TO_LEARN], |j| j.has_current_leader() && j.number("known") >= j.number("index")),
+    (&[TOLD_NOT_LEADERS_MEMBER], |j| !j.history("leader").has_member(j.id("node"))),
+    (&[TOLD_LACKS_COMMITTED], |j| !j.has_leaders_entry() && !j.lacks_compacted_entry()),
+    (&[TOLD_LACKS_COMPACTED], |j| j.lacks_compacted_entry()),
+    (&[TOLD_HEARTBEAT_CANNOT_TELL], |j| {
         j.history("leader").acknowledged_by(j.id("node")) == j.number("matched")
             && j.number("matched") < j.number("index")
     }),
-    (&[REPORT_NEXT_MESSAGE_TELLS], |j| {
+    (&[TOLD_NEXT_MESSAGE_TELLS], |j| {
         j.has_leaders_entry()
             && j.history("leader").acknowledged_by(j.id("node")) >= j.number("index")
     }),
-    (&[REPORT_WAITS_FOR_PROMOTION], |j| {
+    (&[TOLD_WAITS_FOR_PROMOTION], |j| {
         let (id, node, index) = (j.id("node"), j.history("node"), j.number("change"));
         let promotes = |owner: &u64| {
             let entry = j.oracle.lab.cluster().and_then(|it| it.entry(*owner, index));

@@ -111,13 +111,13 @@ pub(super) const CHECKS: Checks = &[
         j.node("node").log.machine == j.number("applied") && j.number("applied") < j.number("index")
     }),
     (&[TOLD_DONE], |j| j.outcome(|_, outcome| matches!(outcome, RequestOutcome::Answered { .. }))),
-    (&[TOLD_DONE_WHY, TOLD_NOT_SWAPPED_WHY, TOLD_GAVE_UP_COMMITTED, REPORT_WRITE_ON_QUORUM], |j| {
+    (&[TOLD_DONE_WHY, TOLD_NOT_SWAPPED_WHY, TOLD_GAVE_UP_COMMITTED, TOLD_WRITE_ON_QUORUM], |j| {
         // With a rule off, a node can apply an entry other than the committed one.
         j.is_committed_write() || !j.oracle.is_unmodified && j.write_entries(|all| !all.is_empty())
     }),
     (&[TOLD_DONE_WHY], |j| j.node("node").log.machine >= j.number("index") || !j.node("node").up),
     (&[TOLD_DONE_WHY], |j| !j.has_installed_write()),
-    (&[REPORT_DONE_IN_SNAPSHOT], |j| j.has_installed_write()),
+    (&[TOLD_DONE_IN_SNAPSHOT], |j| j.has_installed_write()),
     (&[TOLD_DONE_NEXT], |j| is_leader(j.node("leader"))),
     (&[TOLD_NOT_SWAPPED], |j| {
         j.outcome(|_, outcome| {
@@ -171,5 +171,5 @@ pub(super) const CHECKS: Checks = &[
         j.write_entries(|entries| !entries.iter().any(is_held))
     }),
     (&[TOLD_GAVE_UP_IN_FLIGHT], |j| j.request(|view| j.is_being_forwarded(view.id))),
-    (&[TOLD_THE_CHANGE, TOLD_THE_CHANGE_AT, TOLD_CHANGE_TEXT], ASSERTS_NOTHING),
+    (&[TOLD_THE_CHANGE_AT, TOLD_CHANGE_TEXT], ASSERTS_NOTHING),
 ];

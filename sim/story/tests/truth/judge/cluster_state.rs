@@ -61,7 +61,7 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_QUIET_RUNNING], |j| {
         j.members_are_current(|node| node.up) && j.oracle.lab.violations().is_empty()
     }),
-    (&[REPORT_PROPOSAL_TRAVELS], |j| {
+    (&[TOLD_PROPOSAL_TRAVELS], |j| {
         let wanted = (MessageType::MsgProp, j.id("from"), j.id("to"));
         let arrived = j.oracle.history.in_flight.values().chain(&j.node("to").host.inbox);
         let arrived = arrived.map(|it| (it.kind, it.from, it.to));
@@ -136,18 +136,16 @@ pub(super) const CHECKS: Checks = &[
         let last = j.number("last");
         j.history("leader").acknowledged_by(j.id("node")) < last && j.has_sent(last)
     }),
-    (&[REPORT_WAITS_PROBING, REPORT_WAITS_SNAPSHOT, REPORT_WAITS_UNSENT], |j| {
+    (&[TOLD_WAITS_PROBING, TOLD_WAITS_SNAPSHOT, TOLD_WAITS_UNSENT], |j| {
         j.history("leader").acknowledged_by(j.id("node")) < j.oracle.last_index(j.id("leader"))
     }),
-    (&[REPORT_WAITS_PROBING], |j| {
+    (&[TOLD_WAITS_PROBING], |j| {
         // No event shows that a `Progress` starts in Probe.
         let row = j.history("leader").rows.get(&j.id("node"));
         row.is_none_or(|row| row.state == ProgressState::Probe)
     }),
-    (&[REPORT_WAITS_SNAPSHOT], |j| {
-        j.history("leader").awaited_snapshots.contains_key(&j.id("node"))
-    }),
-    (&[REPORT_WAITS_UNSENT], |j| {
+    (&[TOLD_WAITS_SNAPSHOT], |j| j.history("leader").awaited_snapshots.contains_key(&j.id("node"))),
+    (&[TOLD_WAITS_UNSENT], |j| {
         let (leader, node) = (j.id("leader"), j.id("node"));
         j.progress(|row| row.next <= j.oracle.last_index(leader))
             || j.oracle.has_queued(leader, |m| m.to == node && m.entries.is_some())

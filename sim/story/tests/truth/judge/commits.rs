@@ -115,7 +115,7 @@ pub(super) const CHECKS: Checks = &[
             j.entry(|entry| j.oracle.has_entry(holder, entry) && !j.count_is_void(entry))
         },
     ),
-    (&[REPORT_OLDER_ACKNOWLEDGED], |j| {
+    (&[TOLD_OLDER_ACKNOWLEDGED], |j| {
         let (leader, index) = (j.history("leader"), j.number("index"));
         let has_acknowledged = |id| id == j.id("leader") || leader.acknowledged_by(id) >= index;
         j.delivered("from", "leader", |m| !m.reject && m.index >= index)
@@ -123,19 +123,19 @@ pub(super) const CHECKS: Checks = &[
             && j.oracle.is_quorum(&leader.config, has_acknowledged)
             && leader.commit < index
     }),
-    (&[REPORT_OLD_ON_MAJORITY], |j| {
+    (&[TOLD_OLD_ON_MAJORITY], |j| {
         let entry = (j.number("index"), j.number("old"));
         j.oracle.is_quorum(&j.node("leader").config, |id| j.oracle.has_persisted(id, entry))
             && !j.oracle.is_committed(entry)
     }),
-    (&[REPORT_MAJORITY_OVERWRITTEN], |j| {
+    (&[TOLD_MAJORITY_OVERWRITTEN], |j| {
         let (node, entry) = (j.id("node"), (j.number("index"), j.number("own")));
         let mut removed = j.oracle.removed_from(node);
         let had_it = |id| id == node || j.oracle.has_persisted(id, entry);
         removed.any(|it| (it.index, it.term) == entry && it.durability == Durability::Stored)
             && j.oracle.is_quorum(j.oracle.config(), had_it)
     }),
-    (&[REPORT_APPLIED_FOLLOWS], |j| {
+    (&[TOLD_APPLIED_FOLLOWS], |j| {
         let node = j.node("node");
         let is_async = j.oracle.writes_asynchronously.get(&node.id) == Some(&true);
         node.log.applied == j.number("marker")
@@ -181,22 +181,22 @@ pub(super) const CHECKS: Checks = &[
         !j.oracle.is_unmodified
             || j.state_confirms(Values { named, others }.are(&Vec::from_iter(inherited)))
     }),
-    (&[REPORT_EARLIER_SURVIVED], |j| j.commits("leader")),
-    (&[REPORT_SAFE_WITHOUT_LEADER], |j| {
+    (&[TOLD_EARLIER_SURVIVED], |j| j.commits("leader")),
+    (&[TOLD_SAFE_WITHOUT_LEADER], |j| {
         j.entry(|entry| {
             j.oracle.is_committed(entry)
                 && j.oracle.nodes.iter().all(|it| it.log.committed < entry.0)
         }) && j.predict(Prediction::StaysCommitted(j.entries()))
     }),
-    (&[REPORT_ON_MAJORITY, REPORT_CAN_BE_OVERWRITTEN, REPORT_LATE_COPIES], |j| {
+    (&[TOLD_ON_MAJORITY, TOLD_CAN_BE_OVERWRITTEN, TOLD_LATE_COPIES], |j| {
         j.oracle.leader().is_none()
             && j.entry(|entry| {
                 let has_it = |id| j.oracle.has_persisted(id, entry);
                 j.counts(j.oracle.config(), has_it) && j.oracle.is_quorum(j.oracle.config(), has_it)
             })
     }),
-    (&[REPORT_LATE_COPIES], |j| j.entry(|entry| j.oracle.nodes.iter().any(|it| it.term > entry.1))),
-    (&[REPORT_CAN_BE_OVERWRITTEN], |j| {
+    (&[TOLD_LATE_COPIES], |j| j.entry(|entry| j.oracle.nodes.iter().any(|it| it.term > entry.1))),
+    (&[TOLD_CAN_BE_OVERWRITTEN], |j| {
         let rival = j.node("candidate").log;
         let denies = |id| {
             j.oracle.node(id).is_none_or(|it| {
@@ -223,7 +223,7 @@ pub(super) const CHECKS: Checks = &[
         let passed = (j.history_before("node").applied + 1, j.history("node").applied);
         !j.text("value").starts_with("entries ") || j.range("value") == passed
     }),
-    (&[REPORT_HEARTBEAT_SPARES_CONFLICT], |j| {
+    (&[TOLD_HEARTBEAT_SPARES_CONFLICT], |j| {
         let (leader, commit, stale) = (j.history("from"), j.number("commit"), j.number("stale"));
         let entry = j.oracle.entry_at(j.id("node"), stale);
         j.delivered("from", "node", |m| (m.kind, m.commit) == (MessageType::MsgHeartbeat, commit))
@@ -231,19 +231,19 @@ pub(super) const CHECKS: Checks = &[
             && (j.history("node").commit + 1..=leader.commit).contains(&stale)
             && entry.is_some_and(|it| !j.oracle.is_committed((stale, it.term)))
     }),
-    (&[REPORT_COMMIT_CAPPED], |j| {
+    (&[TOLD_COMMIT_CAPPED], |j| {
         j.commits("node")
             && j.delivered("leader", "node", |m| {
                 let end = m.index + m.text.message().entries.len() as u64;
                 m.kind == MessageType::MsgApp && end == j.number("last") && end < m.commit
             })
     }),
-    (&[REPORT_HEARTBEAT_CAPPED], |j| j.history("leader").commit == j.number("committed")),
-    (&[REPORT_HEARTBEAT_CAPPED, REPORT_HEARTBEAT_CAP], |j| {
+    (&[TOLD_HEARTBEAT_CAPPED], |j| j.history("leader").commit == j.number("committed")),
+    (&[TOLD_HEARTBEAT_CAPPED, TOLD_HEARTBEAT_CAP], |j| {
         let (leader, commit) = (j.history("leader"), j.number("commit"));
         j.delivered("leader", "node", |m| (m.kind, m.commit) == (MessageType::MsgHeartbeat, commit))
             && leader.acknowledged_by(j.id("node")) == commit
             && leader.commit > commit
     }),
-    (&[REPORT_APPLIES_COMMITTED, TOLD_APPLIES_WHY, TOLD_COMMITTED_NEXT], ASSERTS_NOTHING),
+    (&[TOLD_APPLIES_COMMITTED, TOLD_APPLIES_WHY, TOLD_COMMITTED_NEXT], ASSERTS_NOTHING),
 ];

@@ -35,7 +35,7 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[REPORT_APPLIED_ADVANCES], |j| {
+    (&[TOLD_APPLIED_ADVANCES], |j| {
         happened!(j, Node(NodeEvent::StageDone {
             node, stage: HostStage::Advance | HostStage::Respond, ..
         }) if *node == j.id("node"))
@@ -46,43 +46,43 @@ pub(super) const CHECKS: Checks = &[
                 j.number("index") <= j.history("node").applied
             }
     }),
-    (&[REPORT_ENTRY_CREATED], |j| {
+    (&[TOLD_ENTRY_CREATED], |j| {
         let index = j.number("index");
         j.history_before("node").leads() | logged!(j, RaftEvent::BecameLeader { .. })
             && happened!(j, Log(LogEvent::Appended { node, first, last })
                 if *node == j.id("node") && (*first..=*last).contains(&index))
     }),
-    (&[REPORT_LINK_NEEDED], |j| {
+    (&[TOLD_LINK_NEEDED], |j| {
         let history = &j.oracle.history;
         let latest = history.sent.values().rfind(|it| it.is_on(j.id("from"), j.id("to")));
         let has_started = j.history_before("to").is_down && !j.history("to").is_down;
         latest.is_some_and(|it| it.is_lost || it.end.is_none())
             && (has_started || !j.is_cut("from", "to"))
     }),
-    (&[REPORT_TIMER_EXPIRED], |j| {
+    (&[TOLD_TIMER_EXPIRED], |j| {
         let (elapsed, timeout) = (j.number("elapsed"), j.number("timeout"));
         happened!(j, Node(NodeEvent::Ticked { node }) if *node == j.id("node"))
             && logged!(j, RaftEvent::StartingElection { .. })
             && (j.election_ticks()..2 * j.election_ticks()).contains(&timeout)
             && (timeout..=j.history_before("node").ticks_in_role + 1).contains(&elapsed)
     }),
-    (&[REPORT_LATER_TERM], |j| {
+    (&[TOLD_LATER_TERM], |j| {
         j.handled(|m| m.term == j.number("term"))
             && j.history_before("node").term == j.number("old")
             && j.number("old") < j.number("term")
     }),
-    (&[REPORT_SAME_TERM], |j| {
+    (&[TOLD_OWN_TERM_MESSAGE], |j| {
         j.handled(|m| {
             m.term == j.number("term") && [MsgApp, MsgHeartbeat, MsgSnap].contains(&m.kind)
         }) && j.history_before("node").term == j.number("term")
     }),
-    (&[REPORT_VOTES_REACH_QUORUM], |j| {
+    (&[TOLD_VOTES_REACH_QUORUM], |j| {
         j.holders_are_quorum(|id| match j.history_before("node").votes.get(&id) {
             Some(granted) => *granted,
             None => logged!(j, RaftEvent::ReceivedVote { from, granted: true, .. } if *from == id),
         })
     }),
-    (&[REPORT_QUORUM_INACTIVE], |j| {
+    (&[TOLD_QUORUM_INACTIVE], |j| {
         let leader = j.history_before("node");
         let is_recent = |tick: &u64| tick + j.election_ticks() > leader.ticks_in_role;
         let is_silent = |id: NodeId| !leader.last_responses.get(&id).is_some_and(is_recent);
@@ -92,61 +92,61 @@ pub(super) const CHECKS: Checks = &[
             && j.counts(&leader.config, |id| !missing.contains(&id))
             && !j.oracle.is_quorum(&leader.config, |id| !missing.contains(&id))
     }),
-    (&[REPORT_SNAPSHOT_COMMITS], |j| {
+    (&[TOLD_SNAPSHOT_COMMITS], |j| {
         logged!(j, RaftEvent::RestoredSnapshot { snapshot, .. } if snapshot.index == j.number("last"))
             && j.history_before("node").commit == j.number("old")
     }),
-    (&[REPORT_MATCH_REACHES_QUORUM], |j| {
+    (&[TOLD_MATCH_REACHES_QUORUM], |j| {
         let (leader, last) = (j.history("node"), j.number("last"));
         leader.commit == last && j.holders_are_quorum(|id| leader.acknowledged_by(id) >= last)
     }),
-    (&[REPORT_SNAPSHOT_APPLIES], |j| {
+    (&[TOLD_SNAPSHOT_APPLIES], |j| {
         let last = j.number("last");
         j.history("node").installed == last && j.number("old") < last
     }),
-    (&[REPORT_LEADER_COMPACTED], |j| {
+    (&[TOLD_LEADER_COMPACTED], |j| {
         let (leader, first) = (j.id("leader"), j.number("first"));
         j.oracle.entry_at(leader, first - 1).is_none()
             && (j.oracle.entry_at(leader, first).is_some() || j.oracle.last_index(leader) < first)
             && j.number("old") + 1 < first
     }),
-    (&[REPORT_STATE_MACHINE_DONE, REPORT_APPLY_DUE], |j| {
+    (&[TOLD_STATE_MACHINE_DONE, TOLD_APPLY_DUE], |j| {
         j.history("node").commit == j.number("commit")
     }),
-    (&[REPORT_STATE_MACHINE_DONE], |j| j.number("last") <= j.history("node").applied),
-    (&[REPORT_APPLY_DUE], |j| {
+    (&[TOLD_STATE_MACHINE_DONE], |j| j.number("last") <= j.history("node").applied),
+    (&[TOLD_APPLY_DUE], |j| {
         j.history_before("node").applied == j.number("old") && j.number("old") < j.number("commit")
     }),
-    (&[REPORT_NO_PREVIOUS], |j| j.handled(|m| (m.kind, m.index) == (MsgApp, 0))),
-    (&[REPORT_PREVIOUS_MATCHES], |j| {
+    (&[TOLD_NO_PREVIOUS], |j| j.handled(|m| (m.kind, m.index) == (MsgApp, 0))),
+    (&[TOLD_PREVIOUS_MATCHES], |j| {
         let previous = (j.number("index"), j.number("theirs"));
         j.handled(|m| (m.kind, (m.index, m.log_term)) == (MsgApp, previous))
             && j.follower_term("node", previous.0) == Some(previous.1)
     }),
-    (&[REPORT_LEADER_SETS_TERM], |j| {
+    (&[TOLD_LEADER_SETS_TERM], |j| {
         let (leader, term) = (j.history("node"), j.number("term"));
         leader.leads()
             && leader.term == term
             && happened!(j, Log(LogEvent::Appended { node, last, .. })
                 if *node == j.id("node") && j.oracle.entry(*node, (*last, term)).is_some())
     }),
-    (&[REPORT_PROGRESS_STARTS], |j| {
+    (&[TOLD_PROGRESS_STARTS], |j| {
         let has_no_op = happened!(j, Log(LogEvent::Appended { .. }));
         let inherited = j.oracle.last_index(j.id("node")) - u64::from(has_no_op);
         logged!(j, RaftEvent::BecameLeader { .. })
             && (j.number("matched"), j.number("next")) == (0, inherited + 1)
     }),
-    (&[REPORT_ACKNOWLEDGES], |j| {
+    (&[TOLD_ACKNOWLEDGES], |j| {
         j.delivered("peer", "node", |m| {
             (m.kind, m.reject, m.index) == (MsgAppResp, false, j.number("matched"))
         })
     }),
-    (&[REPORT_NEXT_FOLLOWS_MATCH], |j| {
+    (&[TOLD_NEXT_FOLLOWS_MATCH], |j| {
         let acknowledged = j.history("node").acknowledged_by(j.id("peer"));
         (j.number("matched"), j.number("next")) == (acknowledged, acknowledged + 1)
             && j.names_next()
     }),
-    (&[REPORT_NEXT_PASSES_QUEUED], |j| {
+    (&[TOLD_NEXT_PASSES_QUEUED], |j| {
         let last = j.number("last");
         j.history("node").acknowledged_by(j.id("peer")) < last
             && j.oracle.has_queued(j.id("node"), |m| {

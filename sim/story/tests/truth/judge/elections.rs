@@ -121,24 +121,24 @@ pub(super) const CHECKS: Checks = &[
     }),
     (&[TOLD_COUNTS], |j| j.has_votes(StateType::Candidate, MessageType::MsgVoteResp)),
     (&[TOLD_PRE_COUNTS], |j| j.has_votes(StateType::PreCandidate, MessageType::MsgPreVoteResp)),
-    (&[REPORT_OWN_VOTE_PENDING], |j| {
+    (&[TOLD_OWN_VOTE_PENDING], |j| {
         let node = j.node("unsynced");
         node.id == j.id("node") && !node.votes.contains(&(node.id, true))
     }),
-    (&[REPORT_QUORUM_OUT_OF_REACH], |j| !j.oracle.reaches_quorum(j.node("node"))),
-    (&[REPORT_SPLIT_VOTE, REPORT_SPLIT_VOTE_EVEN, REPORT_SPLIT_VOTE_WHY], |j| {
+    (&[TOLD_QUORUM_OUT_OF_REACH], |j| !j.oracle.reaches_quorum(j.node("node"))),
+    (&[TOLD_SPLIT_VOTE, TOLD_SPLIT_VOTE_EVEN, TOLD_SPLIT_VOTE_WHY], |j| {
         let first = j.ids("nodes").first().and_then(|id| j.oracle.node(*id));
         j.split_votes().is_some() && first.is_some_and(|it| j.describes_quorum(&it.config))
     }),
-    (&[REPORT_SPLIT_VOTE_EVEN], |j| {
+    (&[TOLD_SPLIT_VOTE_EVEN], |j| {
         j.ids("nodes") == [j.id("a"), j.id("b")]
             && j.split_votes() == Some(vec![j.number("have"); 2])
     }),
-    (&[REPORT_SPLIT_VOTE], |j| {
+    (&[TOLD_SPLIT_VOTE], |j| {
         let pairs = j.ids("nodes").into_iter().zip(j.split_votes().unwrap_or_default());
         pairs.flat_map(<[u64; 2]>::from).eq(j.ids("values"))
     }),
-    (&[REPORT_SPLIT_VOTE_PRE_VOTE], |j| j.oracle.lab.config().is_some_and(|it| it.pre_vote)),
+    (&[TOLD_SPLIT_VOTE_PRE_VOTE], |j| j.oracle.lab.config().is_some_and(|it| it.pre_vote)),
     (&[TOLD_COUNTS_DENIED, TOLD_LOSES_ELECTION], |j| {
         j.delivered("from", "node", |m| m.reject && j.names_ballot(m.kind))
     }),

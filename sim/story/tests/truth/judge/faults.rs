@@ -180,7 +180,7 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_ISOLATED_WHY], |j| j.leader_has_quorum() == Some(true)),
     (&[TOLD_ISOLATED_NO_QUORUM], |j| j.leader_has_quorum() == Some(false)),
     (&[TOLD_LINK_CUT], |j| j.is_cut("from", "to")),
-    (&[REPORT_LINKS_CUT], |j| {
+    (&[TOLD_LINKS_CUT], |j| {
         let (senders, receivers) = (j.ids("side"), j.ids("nodes"));
         let is_cut = |from: &u64| receivers.iter().all(|to| j.oracle.is_blocked(*from, *to));
         senders.contains(&j.id("from"))

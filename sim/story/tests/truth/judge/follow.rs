@@ -144,16 +144,10 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (
-        &[
-            REPORT_FOLLOW_SERVED,
-            REPORT_FOLLOW_TAKEN,
-            REPORT_FOLLOW_FORWARDED,
-            REPORT_FOLLOW_DROPPED,
-        ],
-        |j| j.receives_proposal(),
-    ),
-    (&[REPORT_FOLLOW_FORWARDED], |j| {
+    (&[TOLD_FOLLOW_SERVED, TOLD_FOLLOW_TAKEN, TOLD_FOLLOW_FORWARDED, TOLD_FOLLOW_DROPPED], |j| {
+        j.receives_proposal()
+    }),
+    (&[TOLD_FOLLOW_FORWARDED], |j| {
         j.state_confirms(!j.history("node").leads())
             && (j.has_crashed()
                 || j.oracle
@@ -161,29 +155,29 @@ pub(super) const CHECKS: Checks = &[
                     .iter()
                     .any(|it| (it.kind, it.to) == (MsgProp, j.id("peer"))))
     }),
-    (&[REPORT_FOLLOW_DROPPED], |j| j.state_confirms(!happened!(j, Log(LogEvent::Appended { .. })))),
-    (&[REPORT_FOLLOW_APPENDED], |j| {
+    (&[TOLD_FOLLOW_DROPPED], |j| j.state_confirms(!happened!(j, Log(LogEvent::Appended { .. })))),
+    (&[TOLD_FOLLOW_APPENDED], |j| {
         let leader = j.history("node");
         j.appends_followed()
             && j.state_confirms(leader.leads() && leader.term == j.number("entry_term"))
     }),
-    (&[REPORT_FOLLOW_QUEUED, REPORT_FOLLOW_CARRIED, REPORT_FOLLOW_NOT_CARRIED], |j| {
+    (&[TOLD_FOLLOW_QUEUED, TOLD_FOLLOW_CARRIED, TOLD_FOLLOW_NOT_CARRIED], |j| {
         j.number("next") == j.number("index") + 1
             && (j.has_crashed() || j.queued_appends().next().is_some())
     }),
-    (&[REPORT_FOLLOW_CARRIED], |j| {
+    (&[TOLD_FOLLOW_CARRIED], |j| {
         j.has_crashed() || j.queued_appends().any(|it| it.is_some_and(|it| j.covers_followed(it)))
     }),
-    (&[REPORT_FOLLOW_NOT_CARRIED], |j| {
+    (&[TOLD_FOLLOW_NOT_CARRIED], |j| {
         j.has_crashed() || j.queued_appends().any(|it| !it.is_some_and(|it| j.covers_followed(it)))
     }),
-    (&[REPORT_FOLLOW_NEVER_SENT], |j| j.has_crashed()),
-    (&[REPORT_FOLLOW_IN_READY], |j| j.finishes(HostStage::TakeReady)),
-    (&[REPORT_FOLLOW_SAVED], |j| j.finishes(HostStage::WalSave)),
-    (&[REPORT_FOLLOW_IN_STORAGE], |j| j.finishes(HostStage::StorageAppend)),
-    (&[REPORT_FOLLOW_SENT], |j| j.sent("node", "peer", MsgApp, |m| j.carries_followed(m))),
-    (&[REPORT_FOLLOW_STABLE], |j| j.moves_marker(|node| node.log.unstable_offset)),
-    (&[REPORT_FOLLOW_MATCHES], |j| {
+    (&[TOLD_FOLLOW_NEVER_SENT], |j| j.has_crashed()),
+    (&[TOLD_FOLLOW_IN_READY], |j| j.finishes(HostStage::TakeReady)),
+    (&[TOLD_FOLLOW_SAVED], |j| j.finishes(HostStage::WalSave)),
+    (&[TOLD_FOLLOW_IN_STORAGE], |j| j.finishes(HostStage::StorageAppend)),
+    (&[TOLD_FOLLOW_SENT], |j| j.sent("node", "peer", MsgApp, |m| j.carries_followed(m))),
+    (&[TOLD_FOLLOW_STABLE], |j| j.moves_marker(|node| node.log.unstable_offset)),
+    (&[TOLD_FOLLOW_MATCHES], |j| {
         let previous = (j.number("index"), j.number("theirs"));
         j.delivered("peer", "node", |m| (m.kind, (m.index, m.log_term)) == (MsgApp, previous))
             && (previous.0 == 0
@@ -191,42 +185,42 @@ pub(super) const CHECKS: Checks = &[
                     j.follower_term("node", previous.0).is_none_or(|it| it == previous.1),
                 ))
     }),
-    (&[REPORT_FOLLOW_HINT], |j| {
+    (&[TOLD_FOLLOW_HINT], |j| {
         let rejection = (true, j.id("leader"), j.number("hint"), j.number("hint_term"));
         let mut queues = j.oracle.queues(j.id("node")).into_iter();
         j.has_crashed()
             || queues.any(|it| (it.reject, it.to, it.reject_hint, it.log_term) == rejection)
     }),
-    (&[REPORT_FOLLOW_ACCEPTED], |j| {
+    (&[TOLD_FOLLOW_ACCEPTED], |j| {
         j.appends_followed() && j.oracle.delivered_messages().any(|it| j.carries_followed(it))
     }),
-    (&[REPORT_FOLLOW_ACK_QUEUED], |j| {
+    (&[TOLD_FOLLOW_ACK_QUEUED], |j| {
         let mut queues = j.oracle.queues(j.id("node")).into_iter();
         let acknowledgement = (MsgAppResp, j.id("peer"), false);
         j.has_crashed() || queues.any(|it| (it.kind, it.to, it.reject) == acknowledgement)
     }),
-    (&[REPORT_FOLLOW_ACKNOWLEDGED], |j| {
+    (&[TOLD_FOLLOW_ACKNOWLEDGED], |j| {
         j.holds_followed()
             && j.sent("node", "peer", MsgAppResp, |m| !m.reject && m.index >= j.number("entry"))
     }),
-    (&[REPORT_FOLLOW_AFTER_APPEND], |j| j.oracle.has_persisted(j.id("node"), j.followed())),
-    (&[REPORT_FOLLOW_MATCHED], |j| {
+    (&[TOLD_FOLLOW_AFTER_APPEND], |j| j.oracle.has_persisted(j.id("node"), j.followed())),
+    (&[TOLD_FOLLOW_MATCHED], |j| {
         j.delivered("peer", "node", |m| {
             (m.kind, m.reject, m.index) == (MsgAppResp, false, j.number("new"))
         })
     }),
-    (&[REPORT_FOLLOW_OWN_MATCH], |j| {
+    (&[TOLD_FOLLOW_OWN_MATCH], |j| {
         j.id("peer") == j.id("node")
             && happened!(j, Log(LogEvent::ProgressChanged { leader, follower, after, .. })
                 if leader == follower && after.matched >= j.number("new"))
     }),
-    (&[REPORT_FOLLOW_MATCHED, REPORT_FOLLOW_OWN_MATCH], |j| {
+    (&[TOLD_FOLLOW_MATCHED, TOLD_FOLLOW_OWN_MATCH], |j| {
         let row = super::progress(j.before("node"), j.id("peer"));
         j.holds_followed()
             && j.covers_followed((j.number("old") + 1, j.number("new")))
             && (j.has_several_calls() || row.is_some_and(|it| it.matched == j.number("old")))
     }),
-    (&[REPORT_FOLLOW_COUNTS], |j| {
+    (&[TOLD_FOLLOW_COUNTS], |j| {
         let (config, listed, index) =
             (&j.history("node").config, j.listed_matches(), j.number("index"));
         let reaches = |index| {
@@ -237,65 +231,65 @@ pub(super) const CHECKS: Checks = &[
             && reaches(index)
             && !reaches(index + 1)
     }),
-    (&[REPORT_FOLLOW_TOO_LOW], |j| {
+    (&[TOLD_FOLLOW_TOO_LOW], |j| {
         j.number("index") < j.number("entry")
             && (j.has_several_calls() || j.history("node").commit < j.number("entry"))
     }),
-    (&[REPORT_FOLLOW_WRONG_TERM], |j| {
+    (&[TOLD_FOLLOW_WRONG_TERM], |j| {
         j.names_terms()
             && j.number("own") < j.number("term")
             && j.state_confirms(!j.commits_index())
     }),
-    (&[REPORT_FOLLOW_COMMITS], |j| {
+    (&[TOLD_FOLLOW_COMMITS], |j| {
         j.names_terms() && j.number("own") == j.number("term") && j.commits_index()
     }),
-    (&[REPORT_FOLLOW_COMMITS_UNCHECKED], |j| {
+    (&[TOLD_FOLLOW_COMMITS_UNCHECKED], |j| {
         j.names_terms()
             && j.number("own") < j.number("term")
             && j.commits_index()
             && !j.rule_holds(Rule::OwnTermCommit)
     }),
-    (&[REPORT_FOLLOW_COMMITS_INHERITED], |j| {
+    (&[TOLD_FOLLOW_COMMITS_INHERITED], |j| {
         j.holds_followed()
             && j.commits_index()
             && j.number("entry") < j.number("index")
             && j.number("entry_term") < j.history_before("node").term
     }),
-    (&[REPORT_FOLLOW_LEARNED], |j| {
+    (&[TOLD_FOLLOW_LEARNED], |j| {
         j.moves_marker(|node| node.log.committed)
             && j.oracle.delivered_messages().any(|it| it.to == j.id("node"))
     }),
-    (&[REPORT_FOLLOW_APPLIED], |j| j.applies_followed(false)),
-    (&[REPORT_FOLLOW_STORED], |j| j.applies_followed(true)),
-    (&[REPORT_FOLLOW_KEY_KEPT], |j| matches!(j.key_values(), [old, new] if old == new)),
+    (&[TOLD_FOLLOW_APPLIED], |j| j.applies_followed(false)),
+    (&[TOLD_FOLLOW_STORED], |j| j.applies_followed(true)),
+    (&[TOLD_FOLLOW_KEY_KEPT], |j| matches!(j.key_values(), [old, new] if old == new)),
     (
-        &[REPORT_FOLLOW_KEY_CREATED],
+        &[TOLD_FOLLOW_KEY_CREATED],
         |j| matches!(j.key_values(), [None, new] if j.shows_value("new", new.as_ref())),
     ),
     (
-        &[REPORT_FOLLOW_KEY_DELETED],
+        &[TOLD_FOLLOW_KEY_DELETED],
         |j| matches!(j.key_values(), [old, None] if j.shows_value("old", old.as_ref())),
     ),
-    (&[REPORT_FOLLOW_KEY_CHANGED], |j| {
+    (&[TOLD_FOLLOW_KEY_CHANGED], |j| {
         let [old, new] = j.key_values();
         old != new && j.shows_value("old", old.as_ref()) && j.shows_value("new", new.as_ref())
     }),
-    (&[REPORT_FOLLOW_ADVANCED], |j| {
+    (&[TOLD_FOLLOW_ADVANCED], |j| {
         j.moves_marker(|node| node.log.applied) && j.history("node").applied >= j.number("entry")
     }),
-    (&[REPORT_FOLLOW_ADVANCED_EARLY], |j| {
+    (&[TOLD_FOLLOW_ADVANCED_EARLY], |j| {
         j.moves_marker(|node| node.log.applied) && j.history("node").applied < j.number("entry")
     }),
-    (&[REPORT_FOLLOW_OVERWRITTEN], |j| {
+    (&[TOLD_FOLLOW_OVERWRITTEN], |j| {
         j.removes_followed(|it| matches!(it, TruncateReason::Conflict { .. }))
     }),
-    (&[REPORT_FOLLOW_REPLACED], |j| {
+    (&[TOLD_FOLLOW_REPLACED], |j| {
         j.removes_followed(|it| matches!(it, TruncateReason::Snapshot { .. }))
     }),
-    (&[REPORT_FOLLOW_LOST_IN_CRASH], |j| {
+    (&[TOLD_FOLLOW_LOST_IN_CRASH], |j| {
         j.removes_followed(|_| true) && j.oracle.entry(j.id("node"), j.followed()).is_none()
     }),
-    (&[REPORT_FOLLOW_GONE], |j| {
+    (&[TOLD_FOLLOW_GONE], |j| {
         j.oracle.nodes.iter().all(|it| j.oracle.entry(it.id, j.followed()).is_none())
     }),
 ];

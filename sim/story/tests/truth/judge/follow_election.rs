@@ -49,27 +49,27 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[REPORT_FOLLOW_TIMEOUT], |j| j.starts_campaign() && j.ticks()),
-    (&[REPORT_FOLLOW_HUP], |j| j.starts_campaign() && j.state_confirms(!j.ticks())),
-    (&[REPORT_FOLLOW_PRE_CANDIDATE], |j| {
+    (&[TOLD_FOLLOW_TIMEOUT], |j| j.starts_campaign() && j.ticks()),
+    (&[TOLD_FOLLOW_HUP], |j| j.starts_campaign() && j.state_confirms(!j.ticks())),
+    (&[TOLD_FOLLOW_PRE_CANDIDATE], |j| {
         happened!(j, Node(NodeEvent::Raft { event: RaftEvent::BecamePreCandidate { id, .. }, .. })
             if *id == j.id("node"))
     }),
-    (&[REPORT_FOLLOW_CANDIDATE], |j| {
+    (&[TOLD_FOLLOW_CANDIDATE], |j| {
         happened!(j, Node(NodeEvent::Raft { event: RaftEvent::BecameCandidate { id, term }, .. })
             if (*id, *term) == (j.id("node"), j.number("term")))
     }),
-    (&[REPORT_FOLLOW_OWN_BALLOT], |j| j.id("peer") == j.id("node") && j.queues_ballot(false)),
-    (&[REPORT_FOLLOW_REQUESTS, REPORT_FOLLOW_GRANTS], |j| j.queues_ballot(false)),
-    (&[REPORT_FOLLOW_LOG_CURRENT], |j| j.gets_request(false)),
-    (&[REPORT_FOLLOW_LOG_BEHIND], |j| j.gets_request(true)),
-    (&[REPORT_FOLLOW_DENIES], |j| j.queues_ballot(true)),
-    (&[REPORT_FOLLOW_BALLOT_SENT], |j| {
+    (&[TOLD_FOLLOW_OWN_BALLOT], |j| j.id("peer") == j.id("node") && j.queues_ballot(false)),
+    (&[TOLD_FOLLOW_REQUESTS, TOLD_FOLLOW_GRANTS], |j| j.queues_ballot(false)),
+    (&[TOLD_FOLLOW_LOG_CURRENT], |j| j.gets_request(false)),
+    (&[TOLD_FOLLOW_LOG_BEHIND], |j| j.gets_request(true)),
+    (&[TOLD_FOLLOW_DENIES], |j| j.queues_ballot(true)),
+    (&[TOLD_FOLLOW_BALLOT_SENT], |j| {
         happened!(j, Network(NetworkEvent::Sent { message })
             if (message.from, message.to) == (j.id("node"), j.id("peer"))
                 && message.kind.to_string() == j.text("message"))
     }),
-    (&[REPORT_FOLLOW_VOTE_SAVED], |j| {
+    (&[TOLD_FOLLOW_VOTE_SAVED], |j| {
         let mut records = j.node("node").host.wal_records.iter().rev();
         let newest = records.find_map(|(record, _)| match *record {
             WalRecordView::HardState { term, vote, .. } => Some((term, vote)),
@@ -78,8 +78,8 @@ pub(super) const CHECKS: Checks = &[
         happened!(j, Node(NodeEvent::StageDone { node, stage: HostStage::WalSave, .. }) if *node == j.id("node"))
             && newest == Some((j.number("term"), j.id("peer")))
     }),
-    (&[REPORT_FOLLOW_POLLS_OWN], |j| j.id("peer") == j.id("node") && j.polls(true)),
-    (&[REPORT_FOLLOW_POLLS_GRANT], |j| j.polls(true)),
-    (&[REPORT_FOLLOW_POLLS_DENIAL], |j| j.polls(false)),
-    (&[REPORT_FOLLOW_ELECTED], |j| j.takes_role(StateType::Leader)),
+    (&[TOLD_FOLLOW_POLLS_OWN], |j| j.id("peer") == j.id("node") && j.polls(true)),
+    (&[TOLD_FOLLOW_POLLS_GRANT], |j| j.polls(true)),
+    (&[TOLD_FOLLOW_POLLS_DENIAL], |j| j.polls(false)),
+    (&[TOLD_FOLLOW_ELECTED], |j| j.takes_role(StateType::Leader)),
 ];

@@ -62,7 +62,7 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[REPORT_APPLIED_FOLLOWS], |j| {
+    (&[TOLD_APPLIED_FOLLOWS], |j| {
         let (node, mut is_early) = (j.id("node"), false);
         j.oracle.happens_within(BLOCKED_HORIZON_MS, |lab, events| {
             let stages = [HostStage::Advance, HostStage::Respond];
@@ -78,7 +78,7 @@ pub(super) const CHECKS: Checks = &[
         let is_asked = |to| j.has_in_queue(j.id("node"), to, &[MsgVote, MsgPreVote]);
         j.state_confirms(j.ids("others").into_iter().all(is_asked))
     }),
-    (&[REPORT_OLD_APPEND_WHY], |j| {
+    (&[TOLD_OLD_APPEND_WHY], |j| {
         let response = (MsgAppResp, j.id("leader"), j.number("committed"));
         let queued = j.oracle.queues(j.id("node"));
         j.state_confirms(queued.iter().any(|m| (m.kind, m.to, m.index) == response))
@@ -89,7 +89,7 @@ pub(super) const CHECKS: Checks = &[
             !events.iter().any(|it| matches!(it, Event::Log(LogEvent::Appended { .. }))),
         )
     }),
-    (&[TOLD_PREPARES_WHY, REPORT_TRANSFER_NEEDS_LOG], |j| {
+    (&[TOLD_PREPARES_WHY, TOLD_TRANSFER_NEEDS_LOG], |j| {
         let (leader, peer) = j.leader_and_follower();
         let sends = |event: &Event| {
             matches!(event, Event::Network(NetworkEvent::Sent { message: m })
@@ -106,14 +106,14 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_STALLED_WHY], |j| {
         !j.happens_soon(|it| finishes(it, j.id("node"), &[HostStage::WalSync]))
     }),
-    (&[REPORT_COMPACTION_STARTS_WHY], |j| {
+    (&[TOLD_COMPACTION_STARTS_WHY], |j| {
         let id = j.id("node");
         j.only_after(
             |it| matches!(it, Event::Log(LogEvent::Compacted { node, .. }) if *node == id),
             |it| finishes(it, id, &[HostStage::Advance, HostStage::Respond]),
         )
     }),
-    (&[REPORT_APPLY_UNSTABLE], |j| {
+    (&[TOLD_APPLY_UNSTABLE], |j| {
         let entry = (j.id("node"), j.number("index"));
         let applies = |event: &Event| {
             matches!(event, Event::Log(LogEvent::Applied { node, index, .. })
@@ -141,7 +141,7 @@ fn every_sentence_about_the_future_has_a_check_that_looks_ahead() {
     let markers =
         [" will", "until ", "only after", "its next", "whenever", " never ", "if nothing else"];
     let checked_with_their_topic = [
-        REPORT_REQUESTS_WAIT,
+        TOLD_REQUESTS_WAIT,
         TOLD_COMMITTED_WHY,
         TOLD_CRASH_ELECTION,
         TOLD_GAVE_UP_REPLACED,
@@ -149,7 +149,7 @@ fn every_sentence_about_the_future_has_a_check_that_looks_ahead() {
         TOLD_TICKS_STOPPED_LEADS,
     ];
     let general_rules = [
-        REPORT_SURVIVES_CRASHES,
+        TOLD_SURVIVES_CRASHES,
         TOLD_IN_MEMORY_WHY,
         TOLD_CRASH_SNAPSHOT,
         TOLD_DROPS_COMMITTED_WHY,

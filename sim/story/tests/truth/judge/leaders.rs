@@ -58,7 +58,7 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_DEPOSED_ANSWER], |j| {
         j.learns_term("old", "from", |_| true) && j.before("old").term < j.number("term")
     }),
-    (&[REPORT_REPLY_TO_OLD_TERM], |j| {
+    (&[TOLD_REPLY_TO_OLD_TERM], |j| {
         let (old, from) = (j.id("old"), j.id("from"));
         let is_stale = |it: &crate::oracle::Sent| {
             it.is_on(old, from)
@@ -70,7 +70,7 @@ pub(super) const CHECKS: Checks = &[
         j.delivered("from", "old", |m| m.kind == MessageType::MsgAppResp && m.index == 0)
             && j.oracle.history.sent.values().any(is_stale)
     }),
-    (&[REPORT_LEASE_ONLY_VOTES], |j| j.oracle.lab.config().is_some_and(|it| it.check_quorum)),
+    (&[TOLD_LEASE_ONLY_VOTES], |j| j.oracle.lab.config().is_some_and(|it| it.check_quorum)),
     (&[TOLD_NO_QUORUM, TOLD_STOPS_LEADING], |j| j.steps_down("node")),
     (&[TOLD_NO_QUORUM, TOLD_NO_QUORUM_WHY], |j| {
         let leader = j.before("node");

@@ -25,7 +25,7 @@ pub(super) const CHECKS: Checks = &[
         let entry = j.oracle.entry_at(j.id("node"), j.number("index"));
         j.new_config(|_| true) && entry.is_none_or(|entry| entry.conf_change)
     }),
-    (&[REPORT_APPLIES_FOUNDERS], |j| {
+    (&[TOLD_APPLIES_FOUNDERS], |j| {
         let entry = j.oracle.entry_at(j.id("node"), j.number("index"));
         j.new_config(|_| true) && entry.is_none_or(|it| it.conf_change && it.term == 1)
     }),

@@ -58,22 +58,22 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[REPORT_WRONG_ROLE], |j| {
+    (&[TOLD_WRONG_ROLE], |j| {
         j.delivered("from", "node", |m| j.names_message(m.kind))
             && j.changes_nothing()
             && j.state_confirms(j.has_named_role(j.history("node").role))
     }),
-    (&[REPORT_SENDER_NOT_MEMBER], |j| {
+    (&[TOLD_SENDER_NOT_MEMBER], |j| {
         j.delivered("from", "node", |m| j.names_message(m.kind))
             && j.changes_nothing()
             && !j.history("node").has_member(j.id("from"))
     }),
-    (&[REPORT_APPEND_EXTENDS], |j| {
+    (&[TOLD_APPEND_EXTENDS], |j| {
         j.received(MsgApp, |_| true)
             && happened!(j, Log(LogEvent::Appended { node, first, last })
                 if (*node, (*first, *last)) == (j.id("node"), j.range("carried")))
     }),
-    (&[REPORT_APPEND_KNOWN], |j| {
+    (&[TOLD_APPEND_KNOWN], |j| {
         let has_all = |m: &MessageView| {
             let mut entries = m.text.entries().into_iter();
             entries.all(|it| j.oracle.has_entry(j.id("node"), (it.index, it.term)))
@@ -82,59 +82,59 @@ pub(super) const CHECKS: Checks = &[
             m.entries == Some(j.range("carried")) && j.state_confirms(has_all(m))
         }) && j.state_confirms(!happened!(j, Log(LogEvent::Appended { .. })))
     }),
-    (&[REPORT_APPEND_EMPTY], |j| {
+    (&[TOLD_APPEND_EMPTY], |j| {
         j.received(MsgApp, |m| m.entries.is_none() && m.index == j.number("index"))
             && j.state_confirms(j.oracle.has_queued(j.id("node"), |m| {
                 (m.kind, m.reject, m.index) == (MsgAppResp, false, j.number("index"))
             }))
     }),
-    (&[REPORT_KEEPS_LATER], |j| {
+    (&[TOLD_KEEPS_LATER], |j| {
         j.state_confirms(j.oracle.last_index(j.id("node")) == j.number("last"))
             && j.range("carried").1 < j.number("last")
     }),
-    (&[REPORT_HEARTBEAT_RESETS], |j| {
+    (&[TOLD_HEARTBEAT_RESETS], |j| {
         j.received(MsgHeartbeat, |m| j.state_confirms(m.term == j.history("node").term))
             && j.state_confirms(j.node("node").timers.election_elapsed == 0)
     }),
-    (&[REPORT_COMMIT_STAYS], |j| {
+    (&[TOLD_COMMIT_STAYS], |j| {
         let commits = [j.history_before("node").commit, j.history("node").commit];
         j.received(MsgHeartbeat, |m| m.commit == j.number("commit"))
             && j.state_confirms(commits == [j.number("committed"); 2])
     }),
-    (&[REPORT_MATCH_RAISED], |j| {
+    (&[TOLD_MATCH_RAISED], |j| {
         j.received(MsgAppResp, |m| !m.reject && m.index == j.number("index"))
             && j.number("matched") < j.number("index")
             && j.state_confirms(j.acknowledged_before() == j.number("matched"))
     }),
-    (&[REPORT_PROBE_CONFIRMED], |j| {
+    (&[TOLD_PROBE_CONFIRMED], |j| {
         j.received(MsgAppResp, |m| !m.reject && m.index == j.number("index"))
             && happened!(j, Log(LogEvent::ProgressChanged { after, .. })
                 if (after.state, after.matched) == (ProgressState::Replicate, j.number("index")))
     }),
-    (&[REPORT_MATCH_UNCHANGED, REPORT_NOT_COUNTED_AGAIN], |j| {
+    (&[TOLD_MATCH_UNCHANGED, TOLD_NOT_COUNTED_AGAIN], |j| {
         j.received(MsgAppResp, |m| !m.reject && m.index == j.number("index"))
             && j.number("index") <= j.number("matched")
             && j.state_confirms(j.acknowledged_before() == j.number("matched"))
             && j.state_confirms(!happened!(j, Log(LogEvent::Committed { .. })))
     }),
-    (&[REPORT_PROMPTS_RETRY], |j| {
+    (&[TOLD_PROMPTS_RETRY], |j| {
         j.received(MsgHeartbeatResp, |_| true)
             && happened!(j, Log(LogEvent::Resumed { leader, follower })
                 if (*leader, *follower) == (j.id("node"), j.id("from")))
     }),
-    (&[REPORT_ACKNOWLEDGED_ONLY, REPORT_NOTHING_TO_SEND], |j| {
+    (&[TOLD_ACKNOWLEDGED_ONLY, TOLD_NOTHING_TO_SEND], |j| {
         j.state_confirms(j.acknowledged_before() == j.number("matched"))
             && j.state_confirms(j.oracle.last_index(j.id("node")) == j.number("last"))
     }),
-    (&[REPORT_ACKNOWLEDGED_ONLY], |j| j.number("matched") < j.number("last")),
-    (&[REPORT_NOTHING_TO_SEND], |j| j.number("matched") >= j.number("last")),
-    (&[REPORT_NOTHING_TO_SEND, REPORT_AWAITS_SNAPSHOT], |j| {
+    (&[TOLD_ACKNOWLEDGED_ONLY], |j| j.number("matched") < j.number("last")),
+    (&[TOLD_NOTHING_TO_SEND], |j| j.number("matched") >= j.number("last")),
+    (&[TOLD_NOTHING_TO_SEND, TOLD_AWAITS_SNAPSHOT], |j| {
         j.state_confirms(!happened!(j, Log(LogEvent::Resumed { .. })))
     }),
-    (&[REPORT_AWAITS_SNAPSHOT], |j| {
+    (&[TOLD_AWAITS_SNAPSHOT], |j| {
         j.state_confirms(j.history("node").awaited_snapshots.contains_key(&j.id("from")))
     }),
-    (&[REPORT_PEER_ACTIVE], |j| {
+    (&[TOLD_PEER_ACTIVE], |j| {
         let is_active = || {
             let row = super::progress(j.node("node"), j.id("from"));
             row.is_some_and(|row| row.recent_active)
@@ -142,39 +142,39 @@ pub(super) const CHECKS: Checks = &[
         j.delivered("from", "node", |m| m.kind.is_response() && j.names_message(m.kind))
             && j.state_confirms(is_active())
     }),
-    (&[REPORT_CAMPAIGNS], |j| {
+    (&[TOLD_CAMPAIGNS], |j| {
         let node = j.history("node");
         j.has_named_role(node.role) && node.term == j.number("term")
     }),
-    (&[REPORT_SENDS_DUPLICATE], |j| {
+    (&[TOLD_SENDS_DUPLICATE], |j| {
         j.entry(|entry| j.ids("others").into_iter().all(|id| j.oracle.has_entry(id, entry)))
     }),
-    (&[REPORT_LOST_ENTRIES], |j| j.lost_append(|m| m.entries == Some(j.range("carried")))),
-    (&[REPORT_LOWER_COMMIT], |j| {
+    (&[TOLD_LOST_ENTRIES], |j| j.lost_append(|m| m.entries == Some(j.range("carried")))),
+    (&[TOLD_LOWER_COMMIT], |j| {
         let mut appends =
             j.oracle.delivered_messages().filter(|m| (m.kind, m.to) == (MsgApp, j.id("node")));
         let commits = [j.history_before("node").commit, j.history("node").commit];
         appends.any(|m| m.commit == j.number("commit") && m.commit < j.number("committed"))
             && j.state_confirms(commits == [j.number("committed"); 2])
     }),
-    (&[REPORT_LOST_COMMIT], |j| {
+    (&[TOLD_LOST_ONLY_COMMIT], |j| {
         j.lost_append(|m| m.entries.is_none() && m.commit == j.number("commit"))
     }),
-    (&[REPORT_UNREACHABLE_CHECKS], |j| {
+    (&[TOLD_UNREACHABLE_CHECKS], |j| {
         j.returns_to_probe() && j.progress(|row| !row.paused && row.next == j.number("next"))
     }),
-    (&[REPORT_UNREACHABLE_IGNORED], |j| {
+    (&[TOLD_UNREACHABLE_IGNORED], |j| {
         !j.returns_to_probe()
             && !logged!(j, RaftEvent::Unreachable { progress, .. }
                 if progress.state == ProgressState::Replicate)
     }),
     (
         &[
-            REPORT_ONLY_CANDIDATE_COUNTS,
-            REPORT_ONLY_LEADER_HANDLES,
-            REPORT_ONLY_FOLLOWER_HANDLES,
-            REPORT_NO_RETRY_TIMER,
-            REPORT_VOTE_COUNTS_ONCE,
+            TOLD_ONLY_CANDIDATE_COUNTS,
+            TOLD_ONLY_LEADER_HANDLES,
+            TOLD_ONLY_FOLLOWER_HANDLES,
+            TOLD_NO_RETRY_TIMER,
+            TOLD_VOTE_COUNTS_ONCE,
         ],
         ASSERTS_NOTHING,
     ),

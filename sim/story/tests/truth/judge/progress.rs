@@ -40,49 +40,47 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[REPORT_RESUMES, REPORT_HEARTBEAT_PROMPTS, REPORT_REFILLS], |j| {
+    (&[TOLD_RESUMES, TOLD_HEARTBEAT_PROMPTS, TOLD_REFILLS], |j| {
         j.delivered("node", "leader", |m| j.names_message(m.kind))
     }),
-    (&[REPORT_RESUMES], |j| {
+    (&[TOLD_RESUMES], |j| {
         j.progress_was(|row| row.paused && row.state != Snapshot)
             && j.progress_is(|row| !row.paused)
     }),
-    (&[REPORT_REFILLS, REPORT_STILL_FULL], |j| {
+    (&[TOLD_REFILLS, TOLD_STILL_FULL], |j| {
         j.progress_was(|row| row.inflights.full) && j.progress_is(|row| row.inflights.full)
     }),
-    (&[REPORT_REFILLS], |j| {
+    (&[TOLD_REFILLS], |j| {
         j.progress_changed(|before, after| {
             before.matched < after.matched && before.next < after.next
         })
     }),
-    (&[REPORT_STILL_PROBING], |j| {
+    (&[TOLD_STILL_PROBING], |j| {
         let is_paused = |row: &ProgressView| row.paused && row.state == Probe;
         j.progress_was(is_paused) && j.progress_is(is_paused)
     }),
     (
-        &[REPORT_HEARTBEAT_PROMPTS],
+        &[TOLD_HEARTBEAT_PROMPTS],
         |j| happened!(j, Log(LogEvent::Resumed { follower, .. }) if *follower == j.id("node")),
     ),
-    (&[REPORT_MATCH_BEHIND], |j| {
+    (&[TOLD_MATCH_BEHIND], |j| {
         let (matched, last) = (j.number("matched"), j.number("last"));
         matched < last
             && j.state_confirms(j.history("leader").acknowledged_by(j.id("node")) == matched)
             && j.state_confirms(j.oracle.last_index(j.id("leader")) == last)
     }),
-    (&[REPORT_SENDS_FROM, REPORT_STILL_PROBING], |j| {
+    (&[TOLD_SENDS_FROM, TOLD_STILL_PROBING], |j| {
         j.queued_append(|m| m.entries.first().is_some_and(|it| it.index == j.number("first")))
     }),
-    (&[REPORT_SENDS_EMPTY, REPORT_STILL_FULL], |j| {
+    (&[TOLD_SENDS_EMPTY, TOLD_STILL_FULL], |j| {
         j.queued_append(|m| m.entries.is_empty() && m.index == j.number("index"))
     }),
-    (&[REPORT_PROBE_PAUSES], |j| {
-        j.progress_changed(|before, after| !before.paused && after.paused)
-    }),
-    (&[REPORT_PROBE_PAUSES, REPORT_PROBE_PAUSES_AGAIN], |j| {
+    (&[TOLD_PROBE_PAUSES], |j| j.progress_changed(|before, after| !before.paused && after.paused)),
+    (&[TOLD_PROBE_PAUSES, TOLD_PROBE_PAUSES_AGAIN], |j| {
         j.progress_is(|row| row.paused && row.state == Probe)
             && j.queued_append(|m| !m.entries.is_empty())
     }),
-    (&[REPORT_HEARTBEAT_KEEPS_PAUSE], |j| {
+    (&[TOLD_HEARTBEAT_KEEPS_PAUSE], |j| {
         let link = (j.id("leader"), j.id("node"));
         let resumes = |event: &Event| {
             matches!(event, Event::Log(LogEvent::ProgressChanged { leader, before, after, .. })
@@ -97,17 +95,17 @@ pub(super) const CHECKS: Checks = &[
             events.iter().any(resumes) && !events.iter().any(is_response)
         })
     }),
-    (&[REPORT_ALREADY_QUEUED], |j| {
+    (&[TOLD_ALREADY_QUEUED], |j| {
         j.ids("queued").into_iter().all(|to| {
             j.oracle.has_queued(j.id("node"), |m| (m.to, m.kind) == (to, MessageType::MsgApp))
         })
     }),
-    (&[REPORT_ALREADY_QUEUED], |j| {
+    (&[TOLD_ALREADY_QUEUED], |j| {
         let mut queued = j.oracle.queues(j.id("node"));
         queued.retain(|m| m.kind == MessageType::MsgApp && j.ids("queued").contains(&m.to));
         queued.len() as u64 == j.number("queued_count")
     }),
-    (&[REPORT_WINDOW_HOLDS_BACK], |j| {
+    (&[TOLD_WINDOW_HOLDS_BACK], |j| {
         let (first, last) = j.range("unsent");
         let followers = j.ids(if j.optional_text("others").is_some() { "others" } else { "node" });
         let is_full = |id| {
@@ -116,17 +114,17 @@ pub(super) const CHECKS: Checks = &[
         };
         followers.iter().all(is_full) && last == j.oracle.last_index(j.id("leader"))
     }),
-    (&[REPORT_SNAPSHOT_KEEPS_NEXT], |j| {
+    (&[TOLD_SNAPSHOT_KEEPS_NEXT], |j| {
         j.number("next") <= j.number("index")
             && j.queued_snapshot(|stored| stored + 1 == j.number("next"))
     }),
-    (&[REPORT_LATE_REJECTION], |j| {
+    (&[TOLD_LATE_REJECTION], |j| {
         let acknowledged = j.history("leader").acknowledged_by(j.id("node"));
         j.delivered("node", "leader", |m| m.reject && m.index == j.number("index"))
             && j.state_confirms(acknowledged >= j.number("index"))
     }),
-    (&[REPORT_WINDOW_BYTES], |j| j.queued_append(|_| true)),
-    (&[REPORT_WINDOW_BYTES], |j| {
+    (&[TOLD_WINDOW_BYTES], |j| j.queued_append(|_| true)),
+    (&[TOLD_WINDOW_BYTES], |j| {
         j.number("count") < j.number("limit")
             && j.number("bytes") > 0
             && j.progress_is(|row| {
@@ -134,26 +132,26 @@ pub(super) const CHECKS: Checks = &[
                 row.paused && row.inflights.full && held == (j.number("count"), j.number("bytes"))
             })
     }),
-    (&[REPORT_ENTERS_PROBE, REPORT_FIRST_ENTERS_PROBE], |j| {
+    (&[TOLD_ENTERS_PROBE, TOLD_FIRST_ENTERS_PROBE], |j| {
         happened!(j, Log(LogEvent::RejectHandled { follower, state: Replicate, stale: false, .. })
             if *follower == j.id("node"))
     }),
     (
-        &[REPORT_ENTERS_SNAPSHOT],
+        &[TOLD_ENTERS_SNAPSHOT],
         |j| logged!(j, RaftEvent::PausedReplication { to, .. } if *to == j.id("node")),
     ),
-    (&[REPORT_SNAPSHOT_ARRIVED], |j| {
+    (&[TOLD_SNAPSHOT_ARRIVED], |j| {
         happened!(j, Node(NodeEvent::SnapshotReported { node, peer, arrived: true })
             if (*node, *peer) == (j.id("leader"), j.id("node")))
     }),
-    (&[REPORT_SNAPSHOT_ARRIVED_WHY], |j| {
+    (&[TOLD_SNAPSHOT_ARRIVED_WHY], |j| {
         j.moves(Snapshot, Probe) && j.progress_is(|row| row.paused && row.next == j.number("next"))
     }),
-    (&[REPORT_SNAPSHOT_ACKNOWLEDGED], |j| {
+    (&[TOLD_SNAPSHOT_ACKNOWLEDGED], |j| {
         j.moves(Snapshot, Replicate)
             && j.delivered("node", "leader", |m| m.index == j.number("matched"))
     }),
-    (&[REPORT_SNAPSHOT_UNNECESSARY], |j| {
+    (&[TOLD_SNAPSHOT_UNNECESSARY], |j| {
         let (matched, pending) = (j.number("matched"), j.number("pending"));
         let awaited = &j.history_before("leader").awaited_snapshots;
         j.delivered("node", "leader", |m| !m.reject && m.index == matched)
@@ -161,13 +159,13 @@ pub(super) const CHECKS: Checks = &[
             && j.state_confirms(awaited.get(&j.id("node")) == Some(&pending))
             && j.state_confirms(j.oracle.entry_at(j.id("leader"), matched + 1).is_some())
     }),
-    (&[REPORT_STARTS_PROBING], |j| {
+    (&[TOLD_STARTS_PROBING], |j| {
         let mut rows = j.node("node").progress.iter();
         let is_probed = |row: &ProgressView| row.state == Probe && row.paused;
         j.state_confirms(rows.all(|row| row.follower == j.id("node") || is_probed(row)))
     }),
-    (&[REPORT_PAUSED_PROBING], |j| j.has_paused("probed", Probe)),
-    (&[REPORT_PAUSED_FULL], |j| j.has_paused("full", Replicate)),
-    (&[REPORT_PAUSED_SNAPSHOT], |j| j.has_paused("restoring", Snapshot)),
-    (&[REPORT_WINDOW_BYTES_WHY], ASSERTS_NOTHING),
+    (&[TOLD_PAUSED_PROBING], |j| j.has_paused("probed", Probe)),
+    (&[TOLD_PAUSED_FULL], |j| j.has_paused("full", Replicate)),
+    (&[TOLD_PAUSED_SNAPSHOT], |j| j.has_paused("restoring", Snapshot)),
+    (&[TOLD_WINDOW_BYTES_WHY], ASSERTS_NOTHING),
 ];

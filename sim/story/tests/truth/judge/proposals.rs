@@ -79,7 +79,7 @@ pub(super) const CHECKS: Checks = &[
         ],
         |j| j.state_confirms(j.node("node").log.last == j.before("node").log.last),
     ),
-    (&[REPORT_LEADER_REMOVED, REPORT_REPLACE_LEADER], |j| {
+    (&[TOLD_LEADER_REMOVED, TOLD_REPLACE_LEADER], |j| {
         let node = j.node("node");
         let is_member = !voters(&node.config, |id| id == node.id).is_empty()
             || node.config.learners.contains(&node.id);

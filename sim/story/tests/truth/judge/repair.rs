@@ -65,12 +65,12 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_PROBE_SENT, TOLD_PROBE_WHY], |j| {
         j.sent("leader", "node", MessageType::MsgApp, |m| j.has_named_previous_entry(m))
     }),
-    (&[REPORT_PROBE_CARRIES], |j| {
+    (&[TOLD_PROBE_CARRIES], |j| {
         j.sent("leader", "node", MessageType::MsgApp, |m| {
             j.has_named_previous_entry(m) && m.entries == Some(j.range("carried"))
         })
     }),
-    (&[REPORT_QUEUED_BEFORE_BACKOFF], |j| j.progress(|row| row.next <= j.number("index"))),
+    (&[TOLD_QUEUED_BEFORE_BACKOFF], |j| j.progress(|row| row.next <= j.number("index"))),
     (&[TOLD_PROBE_BEFORE_NEXT], |j| {
         j.progress(|row| row.next == j.number("next") && row.next == j.number("index") + 1)
     }),
@@ -143,7 +143,7 @@ pub(super) const CHECKS: Checks = &[
         j.number("next") < j.number("before")
             && j.state_confirms(j.progress(|row| row.next == j.number("next")))
     }),
-    (&[REPORT_PAPER_BY_ONE], |j| j.number("next") + 1 < j.number("before")),
+    (&[TOLD_PAPER_BY_ONE], |j| j.number("next") + 1 < j.number("before")),
     (&[TOLD_BACK_ONE], |j| j.number("next") + 1 == j.number("before")),
     (&[TOLD_BACK_NONE, TOLD_BACK_STALE], |j| j.number("next") == j.number("before")),
     (&[TOLD_BACK_SURE, TOLD_BACK_SURE_WHY, TOLD_BACK_LIMITED], |j| {
@@ -162,11 +162,11 @@ pub(super) const CHECKS: Checks = &[
         j.number("index") + 1 != j.number("next")
             && j.state_confirms(!awaited.contains_key(&j.id("node")))
     }),
-    (&[REPORT_BACK_TO_START], |j| {
+    (&[TOLD_BACK_TO_START], |j| {
         j.delivered("node", "leader", |m| m.reject && m.reject_hint == 0) && j.number("next") == 1
     }),
-    (&[REPORT_LOG_EMPTY], |j| j.oracle.last_index(j.id("node")) == 0),
-    (&[REPORT_HINT_ZERO], |j| {
+    (&[TOLD_LOG_EMPTY], |j| j.oracle.last_index(j.id("node")) == 0),
+    (&[TOLD_HINT_ZERO], |j| {
         j.oracle.lab.probe() != ProbeStrategy::Decrement
             && j.sent("node", "leader", MessageType::MsgAppResp, |m| m.reject && m.reject_hint == 0)
     }),
@@ -178,7 +178,7 @@ pub(super) const CHECKS: Checks = &[
             TOLD_BACK_SEARCHED,
             TOLD_BACK_ONE_WHY,
             TOLD_BACK_ONE_PAPER,
-            REPORT_BACK_TO_START,
+            TOLD_BACK_TO_START,
         ],
         |j| {
             j.state_confirms(

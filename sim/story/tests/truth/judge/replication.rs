@@ -71,36 +71,36 @@ impl Judge<'_> {
 
 pub(super) const CHECKS: Checks = &[
     (&[TOLD_READY], |j| j.handles_entries_in(HostStage::TakeReady)),
-    (&[REPORT_IN_STORAGE], |j| j.handles_entries_in(HostStage::StorageAppend)),
-    (&[REPORT_LEAVES_UNSTABLE], |j| j.ends_at(j.node("node").log.unstable_offset - 1)),
-    (&[REPORT_MOVES_APPLIED], |j| {
+    (&[TOLD_IN_STORAGE], |j| j.handles_entries_in(HostStage::StorageAppend)),
+    (&[TOLD_LEAVES_UNSTABLE], |j| j.ends_at(j.node("node").log.unstable_offset - 1)),
+    (&[TOLD_MOVES_APPLIED], |j| {
         j.ids("node")
             .into_iter()
             .all(|id| j.oracle.node(id).is_some_and(|it| it.log.applied == j.number("last")))
     }),
-    (&[REPORT_LEAVES_UNSTABLE_WHY, REPORT_MOVES_APPLIED_WHY], |j| {
+    (&[TOLD_LEAVES_UNSTABLE_WHY, TOLD_MOVES_APPLIED_WHY], |j| {
         let is_async = j.oracle.writes_asynchronously.get(&j.id("node")) == Some(&true);
         is_async != (j.text("report") == "Advance")
     }),
-    (&[REPORT_MOVES_APPLIED_WHY], |j| j.history("node").applied >= j.number("last")),
-    (&[REPORT_APPLIED_AHEAD_WHY], |j| {
+    (&[TOLD_MOVES_APPLIED_WHY], |j| j.history("node").applied >= j.number("last")),
+    (&[TOLD_APPLIED_AHEAD_WHY], |j| {
         let machine = j.history("node").applied;
         j.oracle.history.is_server
             && machine == j.number("machine")
             && machine < j.node("node").log.applied
     }),
-    (&[REPORT_SENDS_BEFORE_FSYNC], |j| {
+    (&[TOLD_SENDS_BEFORE_FSYNC], |j| {
         let leader = j.id("leader");
         j.oracle.history.is_server
             && j.entries().iter().any(|it| !j.oracle.has_persisted(leader, *it))
     }),
-    (&[REPORT_ON_DISKS], |j| {
+    (&[TOLD_ON_DISKS], |j| {
         let nodes = j.oracle.nodes.iter().map(|node| node.id);
         j.entry(|entry| {
             nodes.clone().filter(|id| j.oracle.has_persisted(*id, entry)).eq(j.ids("holders"))
         })
     }),
-    (&[REPORT_REJECTS_AFTER_LOSS], |j| {
+    (&[TOLD_REJECTS_AFTER_LOSS], |j| {
         let (first, last) = j.range("carried");
         (first..=last).contains(&(j.number("last") + 1))
             && j.oracle.lost_entries.contains(&(j.id("leader"), j.id("node"), (first, last)))
@@ -111,7 +111,7 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_WRITTEN, TOLD_WRITTEN_WHY, TOLD_WRITTEN_NEXT], |j| {
         j.has_durability(Durability::Written)
     }),
-    (&[TOLD_ON_DISK, TOLD_ON_DISK_FOLLOWER, REPORT_IN_STORAGE_WHY], |j| {
+    (&[TOLD_ON_DISK, TOLD_ON_DISK_FOLLOWER, TOLD_IN_STORAGE_WHY], |j| {
         j.entry(|entry| j.oracle.has_persisted(j.id("node"), entry))
     }),
     (&[TOLD_ON_DISK_FOLLOWER], |j| {
@@ -145,7 +145,7 @@ pub(super) const CHECKS: Checks = &[
                 if m.from == j.id("leader") && j.entry(|entry| entry.1 <= m.term));
         is_possible && j.sends_to_others(|last| j.ends_at(last))
     }),
-    (&[REPORT_SENDS_SEVERAL], |j| {
+    (&[TOLD_SENDS_SEVERAL], |j| {
         j.ids("others")
             .into_iter()
             .all(|to| j.sends_in_parts(to, j.range("value"), j.number("count")))
@@ -190,12 +190,12 @@ pub(super) const CHECKS: Checks = &[
         j.lost(|reason| reason == LossReason::QueueFull) && j.node("to").paused
     }),
     (&[TOLD_LOST_DROPPED], |j| j.lost(|reason| reason == LossReason::Dropped)),
-    (&[TOLD_LOST_NETWORK, REPORT_LOST_SOME], |j| j.lost(|reason| reason == LossReason::Chance)),
-    (&[REPORT_LOST_ALL], |j| {
+    (&[TOLD_LOST_NETWORK, TOLD_LOST_SOME], |j| j.lost(|reason| reason == LossReason::Chance)),
+    (&[TOLD_LOST_ALL], |j| {
         let is_blocked = |to| j.oracle.is_blocked(j.id("from"), to);
         j.lost(|reason| reason == LossReason::Chance) && j.ids("to").into_iter().all(is_blocked)
     }),
-    (&[REPORT_LOST_SOME], |j| {
+    (&[TOLD_LOST_SOME], |j| {
         j.oracle.lab.messages().iter().any(|message| j.names_link_and_type(message))
     }),
     (

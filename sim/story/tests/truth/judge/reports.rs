@@ -43,18 +43,18 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[REPORT_OLD_APPEND], |j| {
+    (&[TOLD_OLD_APPEND], |j| {
         j.delivered("leader", "node", |m| m.index == j.number("index"))
             && j.number("index") < j.number("committed")
     }),
-    (&[REPORT_OLD_APPEND_WHY], |j| {
+    (&[TOLD_OLD_APPEND_WHY], |j| {
         j.state_confirms(j.history_before("node").commit == j.number("committed"))
     }),
-    (&[REPORT_OLD_WRITE], |j| {
+    (&[TOLD_OLD_WRITE], |j| {
         logged!(j, RaftEvent::LowerTermAppendIgnored { term, msg_term, .. }
             if (*term, *msg_term) == (j.number("term"), j.number("old")))
     }),
-    (&[REPORT_EARLY_ACKNOWLEDGEMENT], |j| {
+    (&[TOLD_EARLY_ACKNOWLEDGEMENT], |j| {
         j.entry(|entry| {
             !j.oracle.has_persisted(j.id("node"), entry)
                 && happened!(j, Network(NetworkEvent::Sent { message: m })
@@ -62,41 +62,41 @@ pub(super) const CHECKS: Checks = &[
                         && (m.from, m.index) == (j.id("node"), entry.0))
         })
     }),
-    (&[REPORT_STALLED_SENDS_FIRST], |j| {
+    (&[TOLD_STALLED_SENDS_FIRST], |j| {
         let is_synchronous = j.oracle.lab.config().is_some_and(|it| !it.async_writes);
         j.history("node").is_stalled && is_synchronous && !j.persists_before_sending()
     }),
-    (&[REPORT_SURVIVES_CRASHES], |j| {
+    (&[TOLD_SURVIVES_CRASHES], |j| {
         let config = &j.node("leader").config;
         j.oracle.acknowledged_early.is_empty()
             && j.entry(|entry| j.oracle.is_quorum(config, |id| j.oracle.has_persisted(id, entry)))
     }),
-    (&[REPORT_SENT_BEFORE_CRASH], |j| {
+    (&[TOLD_SENT_BEFORE_CRASH], |j| {
         let mut delivered = j.oracle.delivered_messages();
         j.history_before("sender").is_down && delivered.any(|m| m.from == j.id("sender"))
     }),
-    (&[REPORT_REJECTED_EMPTY], |j| {
+    (&[TOLD_REJECTED_EMPTY], |j| {
         j.delivered("leader", "node", |m| {
             m.index == j.number("index") && m.text.message().entries.is_empty()
         })
     }),
-    (&[REPORT_ALREADY_COMMITTED, REPORT_ALREADY_ON_QUORUM], |j| {
+    (&[TOLD_ALREADY_COMMITTED, TOLD_ALREADY_ON_QUORUM], |j| {
         j.entry(|entry| j.oracle.is_committed(entry))
     }),
-    (&[REPORT_COMMIT_BEYOND_LOG], |j| {
+    (&[TOLD_COMMIT_BEYOND_LOG], |j| {
         j.delivered("leader", "node", |m| m.commit == j.number("commit"))
             && j.oracle.entry_at(j.id("node"), j.number("commit")).is_none()
     }),
-    (&[REPORT_QUOTA_RESTARTS], |j| j.state_confirms(j.node("node").uncommitted_size == 0)),
-    (&[REPORT_SNAPSHOT_DISCARDS], |j| {
+    (&[TOLD_QUOTA_RESTARTS], |j| j.state_confirms(j.node("node").uncommitted_size == 0)),
+    (&[TOLD_SNAPSHOT_DISCARDS], |j| {
         let removed = Vec::from_iter(j.oracle.removed_from(j.id("node")).map(|it| it.index));
         j.ids("discarded").iter().all(|index| removed.contains(index))
     }),
-    (&[REPORT_SNAPSHOT_DISCARDS_TAIL], |j| {
+    (&[TOLD_SNAPSHOT_DISCARDS_TAIL], |j| {
         let (tail, discarded) = (j.ids("tail"), j.ids("discarded"));
         tail[0] > j.number("index") && tail.last() == discarded.last()
     }),
-    (&[REPORT_SNAPSHOT_REFRESHED], |j| {
+    (&[TOLD_SNAPSHOT_REFRESHED], |j| {
         j.sent("leader", "node", MessageType::MsgSnap, |m| {
             let snapshot = m.text.message().snapshot.as_ref();
             snapshot.is_some_and(|it| it.metadata.index == j.number("index"))
@@ -105,34 +105,34 @@ pub(super) const CHECKS: Checks = &[
         })
     }),
     (
-        &[REPORT_CRASHES],
+        &[TOLD_CRASHES],
         |j| happened!(j, Machine(MachineEvent::Crashed { node, .. }) if *node == j.id("node")),
     ),
-    (&[REPORT_CRASH_TEARS], |j| {
+    (&[TOLD_CRASH_TEARS], |j| {
         let restart = Input::Node(j.id("node"), NodeInput::Restart);
         let events = j.oracle.lab.clone().apply(&restart);
         let is_cut = |it: &Event| matches!(it, Event::Machine(MachineEvent::TornTailCut { .. }));
         events.iter().any(is_cut)
     }),
-    (&[REPORT_CRASH_REPLACED], |j| {
+    (&[TOLD_CRASH_REPLACED], |j| {
         let was_armed = |id| j.oracle.history.before.get(&id)?.armed_crash;
         happened!(j, Machine(MachineEvent::CrashArmed { node, stage, .. })
             if was_armed(*node).is_some_and(|earlier| earlier != *stage))
     }),
-    (&[REPORT_TERM_LOST, REPORT_VOTE_LOST], |j| {
+    (&[TOLD_TERM_LOST, TOLD_VOTE_LOST], |j| {
         let (at_crash, term) = (j.oracle.at_crash.get(&j.id("node")), j.node("node").term);
         term == j.number("term")
             && at_crash.is_some_and(|(old, _)| *old == j.number("old") && term < *old)
     }),
-    (&[REPORT_VOTE_LOST], |j| {
+    (&[TOLD_VOTE_LOST], |j| {
         j.oracle.at_crash.get(&j.id("node")) == Some(&(j.number("old"), j.id("candidate")))
     }),
-    (&[REPORT_ALSO_ABSENT], |j| {
+    (&[TOLD_ALSO_ABSENT], |j| {
         let leader = j.node("node");
         let absent = voters(&leader.config, |id| !j.oracle.can_respond(leader, id));
         absent.into_iter().eq(j.ids("absent"))
     }),
-    (&[REPORT_REQUESTS_WAIT], |j| {
+    (&[TOLD_REQUESTS_WAIT], |j| {
         j.history("node").is_stalled
             && !j.happens_soon(|event| {
                 matches!(event, Event::Network(NetworkEvent::Sent { message: m })
@@ -140,7 +140,7 @@ pub(super) const CHECKS: Checks = &[
                         && (m.from, m.term) == (j.id("node"), j.number("term")))
             })
     }),
-    (&[REPORT_WRITE_IN_APPEND], |j| {
+    (&[TOLD_WRITE_IN_APPEND], |j| {
         let in_flight = j.oracle.history.in_flight.values();
         let appends = in_flight.filter(|m| m.kind == MessageType::MsgApp);
         let entries = appends.flat_map(|m| m.text.message().entries.iter());
@@ -150,32 +150,32 @@ pub(super) const CHECKS: Checks = &[
             own.iter().any(|entry| carried.contains(entry))
         })
     }),
-    (&[REPORT_JOINT_ELECTION_LOST], |j| {
+    (&[TOLD_JOINT_ELECTION_LOST], |j| {
         let deniers = j.ids("deniers");
         deniers.len() as u64 == j.number("denied")
             && !j.oracle.is_quorum(&j.node("node").config, |id| !deniers.contains(&id))
     }),
-    (&[REPORT_GROUP_CONNECTED], |j| {
+    (&[TOLD_GROUP_CONNECTED], |j| {
         let (side, cuts) = (j.ids("side"), j.oracle.lab.cuts());
         !cuts.iter().any(|(from, to)| side.contains(from) && side.contains(to))
     }),
-    (&[REPORT_FORGET_LEASE], |j| j.node_that_ignored_forget().is_some() && j.refuses_to_forget()),
-    (&[REPORT_FORGET_LEADER], |j| j.node_that_ignored_forget().is_some_and(NodeHistory::leads)),
-    (&[REPORT_FORGET_NOTHING], |j| {
+    (&[TOLD_FORGET_LEASE], |j| j.node_that_ignored_forget().is_some() && j.refuses_to_forget()),
+    (&[TOLD_FORGET_LEADER], |j| j.node_that_ignored_forget().is_some_and(NodeHistory::leads)),
+    (&[TOLD_FORGET_NOTHING], |j| {
         j.node_that_ignored_forget().is_some_and(|it| !it.leads()) && !j.refuses_to_forget()
     }),
-    (&[REPORT_COMMITTED_AFTER_ALL], |j| {
+    (&[TOLD_COMMITTED_AFTER_ALL], |j| {
         j.abandoned_commits().first() == Some(&j.number("write_index"))
             && j.oracle
                 .entry_at(j.id("leader"), j.number("write_index"))
                 .is_some_and(|entry| *entry.text == *j.text("write"))
     }),
-    (&[REPORT_MORE_AFTER_ALL], |j| j.abandoned_commits().len() as u64 == j.number("more") + 1),
-    (&[REPORT_LEARNER_VOTES], |j| j.history("node").config.learners.contains(&j.id("node"))),
-    (&[REPORT_COUNTED_AS_VOTER], |j| {
+    (&[TOLD_MORE_AFTER_ALL], |j| j.abandoned_commits().len() as u64 == j.number("more") + 1),
+    (&[TOLD_LEARNER_VOTES], |j| j.history("node").config.learners.contains(&j.id("node"))),
+    (&[TOLD_COUNTED_AS_VOTER], |j| {
         !voters(&j.history("from").config, |id| id == j.id("node")).is_empty()
     }),
-    (&[REPORT_NEEDS_NEW_QUORUM], |j| {
+    (&[TOLD_NEEDS_NEW_QUORUM], |j| {
         let (leader, open) = (j.history("node"), j.ids("open"));
         let has_entry = |index| j.oracle.entry_at(j.id("node"), index).is_some();
         leader.leads()
@@ -184,11 +184,11 @@ pub(super) const CHECKS: Checks = &[
     }),
     (
         &[
-            REPORT_COMMIT_SURVIVES,
-            REPORT_NAME_WITH_BOTH,
-            REPORT_NAME_WITH_INDEX,
-            REPORT_NAME_WITH_TERM,
-            REPORT_OLD_WRITE_WHY,
+            TOLD_COMMIT_SURVIVES,
+            TOLD_NAME_WITH_BOTH,
+            TOLD_NAME_WITH_INDEX,
+            TOLD_NAME_WITH_TERM,
+            TOLD_OLD_WRITE_WHY,
         ],
         ASSERTS_NOTHING,
     ),

@@ -61,8 +61,8 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[REPORT_DISK_GONE], |j| *j.oracle.input() == Input::Node(j.id("node"), NodeInput::LoseDisk)),
-    (&[REPORT_STILL_ON_QUORUM], |j| {
+    (&[TOLD_DISK_GONE], |j| *j.oracle.input() == Input::Node(j.id("node"), NodeInput::LoseDisk)),
+    (&[TOLD_STILL_ON_QUORUM], |j| {
         let holders = j.ids("holders");
         let mut committed = j.oracle.committed.iter().rev().take(1);
         j.oracle.is_quorum(j.oracle.config(), |id| holders.contains(&id))
@@ -71,32 +71,32 @@ pub(super) const CHECKS: Checks = &[
                 *index > j.oracle.lab.committed().unwrap_or(0) || holders.iter().all(holds)
             })
     }),
-    (&[REPORT_CRASH_KEPT_TERM], |j| {
+    (&[TOLD_CRASH_KEPT_TERM], |j| {
         j.keeps_term_and_vote() && j.oracle.last_index(j.id("node")) == 0
     }),
-    (&[REPORT_RESTART_SNAPSHOT], |j| {
+    (&[TOLD_RESTART_SNAPSHOT], |j| {
         j.number("snapshot") > 0 && j.disk(|disk| disk.snapshot == j.number("snapshot"))
     }),
-    (&[REPORT_BOOTSTRAPS, REPORT_BOOTSTRAPS_WHY, REPORT_BOOTSTRAPS_AGAIN], |j| {
+    (&[TOLD_BOOTSTRAPS, TOLD_BOOTSTRAPS_WHY, TOLD_BOOTSTRAPS_AGAIN], |j| {
         j.disk(|disk| disk.term == 0) && j.history("node").commit > 0
     }),
-    (&[REPORT_BOOTSTRAPS_WHY], |j| {
+    (&[TOLD_BOOTSTRAPS_WHY], |j| {
         let members = j.node("node").config.voters.len() as Index;
         [j.history("node").commit, members] == [j.number("last"); 2]
     }),
-    (&[REPORT_NOT_STARTED], |j| !j.node("node").up && j.history("node").at_crash.is_none()),
-    (&[REPORT_BOOTSTRAPS_AGAIN], |j| j.at_crash(|_, _| true)),
-    (&[REPORT_STARTS_EMPTY], |j| j.disk(|disk| disk.snapshot == 0)),
-    (&[REPORT_RESTART_WITHOUT_LOG], |j| {
+    (&[TOLD_NOT_STARTED], |j| !j.node("node").up && j.history("node").at_crash.is_none()),
+    (&[TOLD_BOOTSTRAPS_AGAIN], |j| j.at_crash(|_, _| true)),
+    (&[TOLD_STARTS_EMPTY], |j| j.disk(|disk| disk.snapshot == 0)),
+    (&[TOLD_RESTART_WITHOUT_LOG], |j| {
         j.disk(|disk| j.oracle.entry_at(j.id("node"), disk.snapshot + 1).is_none())
     }),
-    (&[REPORT_COMMIT_FORGOTTEN, REPORT_COMMIT_NOT_SYNCED], |j| {
+    (&[TOLD_COMMIT_FORGOTTEN, TOLD_COMMIT_NOT_SYNCED], |j| {
         let (old, commit) = (j.number("old_commit"), j.number("commit"));
         commit < old && j.at_crash(|was, _| was == old) && j.disk(|disk| disk.commit == commit)
     }),
-    (&[REPORT_COMMIT_NEEDS_NO_SYNC], |j| !j.loses_more_than_commit_index()),
-    (&[REPORT_CRASH_BEFORE_SYNC], |j| j.loses_more_than_commit_index()),
-    (&[REPORT_ENTRIES_BACK], |j| {
+    (&[TOLD_COMMIT_NEEDS_NO_SYNC], |j| !j.loses_more_than_commit_index()),
+    (&[TOLD_CRASH_BEFORE_SYNC], |j| j.loses_more_than_commit_index()),
+    (&[TOLD_ENTRIES_BACK], |j| {
         let (node, (first, last)) = (j.id("node"), j.range("revived"));
         let is_back = |index| {
             let entry = j.oracle.entry_at(node, index);
@@ -104,37 +104,37 @@ pub(super) const CHECKS: Checks = &[
         };
         last == j.oracle.last_index(node) && (first..=last).all(is_back)
     }),
-    (&[REPORT_READS_COMMIT], |j| j.disk(|disk| disk.commit == j.number("commit"))),
-    (&[REPORT_READS_TERM, REPORT_ROLE_NOT_STORED, REPORT_TERM_NOT_SYNCED], |j| {
+    (&[TOLD_READS_COMMIT], |j| j.disk(|disk| disk.commit == j.number("commit"))),
+    (&[TOLD_READS_TERM, TOLD_ROLE_NOT_STORED, TOLD_TERM_NOT_SYNCED], |j| {
         j.disk(|disk| disk.term == j.number("term"))
     }),
-    (&[REPORT_TERM_NOT_SYNCED], |j| {
+    (&[TOLD_TERM_NOT_SYNCED], |j| {
         happened!(j, Machine(MachineEvent::Crashed { was, .. })
             if was.term == j.number("old") && was.term > j.number("term"))
     }),
-    (&[REPORT_READS_ENTRY], |j| {
+    (&[TOLD_READS_ENTRY], |j| {
         let entry = (j.number("index"), j.number("theirs"));
         j.oracle.has_persisted(j.id("node"), entry) && j.disk(|disk| disk.snapshot < entry.0)
     }),
-    (&[REPORT_STATE_IN_MEMORY], |j| j.history("node").is_down),
-    (&[REPORT_PROGRESS_IN_MEMORY], |j| !j.history("node").leads()),
-    (&[REPORT_RESTART_CONFIG], |j| {
+    (&[TOLD_STATE_IN_MEMORY], |j| j.history("node").is_down),
+    (&[TOLD_PROGRESS_IN_MEMORY], |j| !j.history("node").leads()),
+    (&[TOLD_RESTART_CONFIG], |j| {
         j.text("config") != j.text("old_config")
             && j.names_config("config", &j.history("node").config)
             && j.at_crash(|_, config| j.names_config("old_config", config))
     }),
-    (&[REPORT_VOTER_AGAIN], |j| {
+    (&[TOLD_VOTER_AGAIN], |j| {
         let votes_in = |config: &ConfState| !voters(config, |id| id == j.id("node")).is_empty();
         votes_in(&j.history("node").config) && j.at_crash(|_, config| !votes_in(config))
     }),
     (
         &[
-            REPORT_CONFIG_AND,
-            REPORT_CONFIG_EMPTY,
-            REPORT_CONFIG_LEARNERS,
-            REPORT_CONFIG_OLD_VOTERS,
-            REPORT_CONFIG_VOTERS,
-            REPORT_RESTART_CONFIG_WHY,
+            TOLD_CONFIG_AND,
+            TOLD_CONFIG_EMPTY,
+            TOLD_CONFIG_LEARNERS,
+            TOLD_CONFIG_OLD_VOTERS,
+            TOLD_CONFIG_VOTERS,
+            TOLD_RESTART_CONFIG_WHY,
         ],
         ASSERTS_NOTHING,
     ),

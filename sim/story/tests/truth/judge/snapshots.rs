@@ -43,25 +43,23 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_SNAPSHOT], |j| {
         j.node("node").host.snapshots.iter().any(|file| file.index == j.number("index"))
     }),
-    (&[TOLD_COMPACTED, REPORT_COMPACTION_STARTS], |j| {
+    (&[TOLD_COMPACTED, TOLD_COMPACTION_STARTS], |j| {
         let (start, end) = j.bounds("entries");
         j.state_confirms(j.history("node").compaction_starts.contains(&start))
             && happened!(j, Log(LogEvent::Compacted { node, first, last })
                 if (*node, *last) == (j.id("node"), end) && start <= *first)
     }),
-    (&[REPORT_COMPACTION_STARTS_WHY], |j| {
-        j.oracle.will_compact(j.id("node"), j.bounds("entries").1)
-    }),
-    (&[REPORT_COMPACTION_COVERED, REPORT_COMPACTION_KEEPS], |j| {
+    (&[TOLD_COMPACTION_STARTS_WHY], |j| j.oracle.will_compact(j.id("node"), j.bounds("entries").1)),
+    (&[TOLD_COMPACTION_COVERED, TOLD_COMPACTION_KEEPS], |j| {
         let index = j.number("index");
         j.history("node").snapshots.contains(&index) && j.bounds("entries").1 <= index
     }),
-    (&[REPORT_COMPACTION_KEEPS], |j| {
+    (&[TOLD_COMPACTION_KEEPS], |j| {
         let (first, last) = j.bounds("kept");
         (first, last) == (j.bounds("entries").1 + 1, j.number("index"))
             && (first..=last).all(|index| j.oracle.entry_at(j.id("node"), index).is_some())
     }),
-    (&[REPORT_QUEUED_EARLIER, REPORT_STALE_DURING_SNAPSHOT], |j| {
+    (&[TOLD_QUEUED_EARLIER, TOLD_STALE_DURING_SNAPSHOT], |j| {
         let awaited = &j.history("leader").awaited_snapshots;
         j.state_confirms(awaited.contains_key(&j.id("node")))
     }),
@@ -125,7 +123,7 @@ pub(super) const CHECKS: Checks = &[
         happened!(j, Log(LogEvent::SnapshotInstalled { node, index, .. })
             if (*node, *index) == (j.id("node"), j.number("index")))
     }),
-    (&[TOLD_INSTALLED_WHY, REPORT_SNAPSHOT_APPLIED], |j| {
+    (&[TOLD_INSTALLED_WHY, TOLD_SNAPSHOT_APPLIED], |j| {
         j.state_confirms(j.node("node").log.machine == j.number("index"))
     }),
 ];

@@ -130,7 +130,7 @@ pub(super) const CHECKS: Checks = &[
             && j.state_confirms(state(j.before("node")) == state(j.node("node")))
     }),
     (&[TOLD_VOTES_WHY], |j| !j.candidate_is_behind()),
-    (&[REPORT_EQUALLY_UP_TO_DATE], |j| {
+    (&[TOLD_EQUALLY_UP_TO_DATE], |j| {
         !j.candidate_is_behind()
             && (j.number("theirs"), j.number("their_index"))
                 == (j.number("own"), j.number("own_index"))
@@ -169,7 +169,7 @@ pub(super) const CHECKS: Checks = &[
         j.id("leader") > 0 && j.state_confirms(j.node("node").lead == j.id("leader"))
     }),
     (&[TOLD_IGNORES_LEADS], |j| j.state_confirms(is_leader(j.node("node")))),
-    (&[REPORT_CANDIDATE_UNKNOWN], |j| {
+    (&[TOLD_CANDIDATE_UNKNOWN], |j| {
         crate::oracle::voters(&j.history("node").config, |id| id == j.id("from")).is_empty()
     }),
     (&[TOLD_STALE_TERM], |j| {

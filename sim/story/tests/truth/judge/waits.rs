@@ -187,7 +187,7 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[REPORT_WAITS_TO_COMMIT], |j| {
+    (&[TOLD_WAITS_TO_COMMIT], |j| {
         let (leader, index) = (j.history("node"), j.number("index"));
         let acknowledges = |id| j.has_acknowledged(id);
         leader.leads()
@@ -195,31 +195,31 @@ pub(super) const CHECKS: Checks = &[
             && j.counts(&leader.config, acknowledges)
             && !j.oracle.is_quorum(&leader.config, acknowledges)
     }),
-    (&[REPORT_MISSES_ACKNOWLEDGEMENT], |j| {
+    (&[TOLD_MISSES_ACKNOWLEDGEMENT], |j| {
         let leader = j.history("node");
         let is_behind = |id| !j.has_acknowledged(id);
         voters(&leader.config, is_behind).into_iter().eq(j.ids("missing"))
     }),
-    (&[REPORT_EARLIER_ENTRIES_WAIT], |j| j.has_inherited_up_to(j.number("index") - 1)),
-    (&[REPORT_WAITS_FOR_OWN_ENTRY], |j| {
+    (&[TOLD_EARLIER_ENTRIES_WAIT], |j| j.has_inherited_up_to(j.number("index") - 1)),
+    (&[TOLD_WAITS_FOR_OWN_ENTRY], |j| {
         j.history("node").term == j.number("term")
             && j.has_inherited_up_to(j.oracle.last_index(j.id("node")))
     }),
-    (&[REPORT_DENIED_BY], |j| j.lists_votes("deniers", Some(false))),
-    (&[REPORT_MISSES_VOTE], |j| j.lists_votes("missing", None)),
-    (&[REPORT_WAITS_FOR_SUCCESSOR, REPORT_MISSES_LATER_TERM], |j| {
+    (&[TOLD_DENIED_BY], |j| j.lists_votes("deniers", Some(false))),
+    (&[TOLD_MISSES_VOTE], |j| j.lists_votes("missing", None)),
+    (&[TOLD_WAITS_FOR_SUCCESSOR, TOLD_MISSES_LATER_TERM], |j| {
         let (old, new) = (j.history("node"), j.history("new"));
         (old.leads() && new.leads())
             && (old.term, new.term) == (j.number("old"), j.number("term"))
             && old.term < new.term
     }),
-    (&[REPORT_SUCCESSOR_OMITS], |j| !j.history("new").has_member(j.id("node"))),
-    (&[REPORT_WAITS_TO_SEND], |j| {
+    (&[TOLD_SUCCESSOR_OMITS], |j| !j.history("new").has_member(j.id("node"))),
+    (&[TOLD_WAITS_TO_SEND], |j| {
         let row = j.history("node").rows.get(&j.id("peer"));
         j.history("node").leads() && row.is_none_or(|row| row.paused)
     }),
-    (&[REPORT_PAUSED_UNTIL_RESPONSE], |j| j.has_paused("peer", ProgressState::Probe)),
-    (&[REPORT_PAUSED_UNTIL_ACKNOWLEDGEMENT], |j| {
+    (&[TOLD_PAUSED_UNTIL_RESPONSE], |j| j.has_paused("peer", ProgressState::Probe)),
+    (&[TOLD_PAUSED_UNTIL_ACKNOWLEDGEMENT], |j| {
         let leader = j.history("node");
         let slots = leader.rows.get(&j.id("peer")).map(|it| &it.inflights.slots);
         j.has_paused("peer", ProgressState::Replicate)
@@ -229,63 +229,63 @@ pub(super) const CHECKS: Checks = &[
                     && slots.iter().min() == Some(&j.number("index"))
             })
     }),
-    (&[REPORT_PAUSED_UNTIL_SNAPSHOT], |j| {
+    (&[TOLD_PAUSED_UNTIL_SNAPSHOT], |j| {
         let awaited = &j.history("node").awaited_snapshots;
         awaited.get(&j.id("peer")) == Some(&j.number("index"))
     }),
-    (&[REPORT_WAITS_FOR_TRANSFER], |j| {
+    (&[TOLD_WAITS_FOR_TRANSFER], |j| {
         j.history("node").leads() && j.node("node").lead_transferee == j.id("peer")
     }),
-    (&[REPORT_TRANSFER_NEEDS_LOG], |j| {
+    (&[TOLD_TRANSFER_NEEDS_LOG], |j| {
         j.number("index") == j.oracle.last_index(j.id("node")) && !j.has_acknowledged(j.id("peer"))
     }),
-    (&[REPORT_TRANSFER_NEEDS_ELECTION], |j| {
+    (&[TOLD_TRANSFER_NEEDS_ELECTION], |j| {
         j.history("node").acknowledged_by(j.id("peer")) >= j.oracle.last_index(j.id("node"))
     }),
-    (&[REPORT_STAYS_LEARNER], |j| j.history("node").config.learners.contains(&j.id("node"))),
-    (&[REPORT_LEARNERS_UNCOUNTED], |j| {
+    (&[TOLD_STAYS_LEARNER], |j| j.history("node").config.learners.contains(&j.id("node"))),
+    (&[TOLD_LEARNERS_UNCOUNTED], |j| {
         let config = &j.history("node").config;
         let is_voter = |id: &NodeId| voters(config, |_| true).contains(id);
         j.ids("learners").iter().all(|id| config.learners.contains(id) && !is_voter(id))
     }),
-    (&[REPORT_LEARNERS_RUNNING], |j| {
+    (&[TOLD_LEARNERS_RUNNING], |j| {
         let nodes = &j.oracle.history.nodes;
         j.ids("learners")
             .iter()
             .all(|id| !nodes[id].is_down && nodes[id].config.learners.contains(id))
     }),
-    (&[REPORT_LEARNER_COPY], |j| {
+    (&[TOLD_LEARNER_COPY], |j| {
         let counter = j.optional_text("leader").map(|_| &j.history("leader").config);
         counter.unwrap_or(j.oracle.config()).learners.contains(&j.id("node"))
     }),
-    (&[REPORT_LEARNER_RULE], ASSERTS_NOTHING),
-    (&[REPORT_OBSTACLE_HELD], |j| {
+    (&[TOLD_LEARNER_RULE], ASSERTS_NOTHING),
+    (&[TOLD_OBSTACLE_HELD], |j| {
         j.each("held", |id| j.in_flight(|m| m.from == id && m.held && j.is_named(m)))
     }),
-    (&[REPORT_OBSTACLE_IN_FLIGHT], |j| {
+    (&[TOLD_OBSTACLE_IN_FLIGHT], |j| {
         j.each("responding", |id| j.in_flight(|m| m.from == id && !m.held && j.is_named(m)))
     }),
-    (&[REPORT_OBSTACLE_DENIAL], |j| {
+    (&[TOLD_OBSTACLE_DENIAL], |j| {
         j.each("denying", |id| j.is_rejecting(id, &[MsgVoteResp, MsgPreVoteResp]))
     }),
-    (&[REPORT_OBSTACLE_REJECTION], |j| j.each("rejecting", |id| j.is_rejecting(id, &[MsgAppResp]))),
-    (&[REPORT_OBSTACLE_RECIPIENT_DOWN], |j| j.each_history("down", |node| node.is_down)),
-    (&[REPORT_OBSTACLE_NEXT_AT_LIMIT], |j| {
+    (&[TOLD_OBSTACLE_REJECTION], |j| j.each("rejecting", |id| j.is_rejecting(id, &[MsgAppResp]))),
+    (&[TOLD_OBSTACLE_RECIPIENT_DOWN], |j| j.each_history("down", |node| node.is_down)),
+    (&[TOLD_OBSTACLE_NEXT_AT_LIMIT], |j| {
         let leader = j.history("node");
         j.each("limited", |id| {
             leader.rows.get(&id).is_some_and(|row| row.next == leader.acknowledged_by(id) + 1)
         })
     }),
-    (&[REPORT_OBSTACLE_GAP], |j| {
+    (&[TOLD_OBSTACLE_GAP], |j| {
         let carries =
             |m: &MessageView| m.text.entries().iter().any(|e| e.index == j.number("index"));
         let lost = || j.oracle.history.sent.values().filter(|it| it.is_lost);
         j.each("skipped", |id| lost().any(|it| it.is_on(j.id("node"), id) && carries(&it.message)))
     }),
-    (&[REPORT_OBSTACLE_INBOX], |j| {
+    (&[TOLD_OBSTACLE_INBOX], |j| {
         j.each("arrived", |id| j.is_in_inbox(|m| m.from == id && j.is_named(m)))
     }),
-    (&[REPORT_OBSTACLE_UNSENT], |j| {
+    (&[TOLD_OBSTACLE_UNSENT], |j| {
         // A host can replace a snapshot as it sends it, so only the queue shows the queued one.
         let has_snapshot = |id| {
             let queued = j.oracle.lab.cluster().into_iter().flat_map(|it| it.queued_messages(id));
@@ -294,8 +294,8 @@ pub(super) const CHECKS: Checks = &[
         };
         j.each("sending", |id| has_snapshot(id) || j.oracle.has_queued(id, |m| j.is_named(m)))
     }),
-    (&[REPORT_OBSTACLE_FSYNC], |j| j.each("syncing", |id| j.responds_after_fsync(id))),
-    (&[REPORT_OBSTACLE_CRASHED], |j| {
+    (&[TOLD_OBSTACLE_FSYNC], |j| j.each("syncing", |id| j.responds_after_fsync(id))),
+    (&[TOLD_OBSTACLE_CRASHED], |j| {
         j.each("crashed", |id| {
             let request = j
                 .oracle
@@ -307,7 +307,7 @@ pub(super) const CHECKS: Checks = &[
             delivery.is_some_and(|at| j.oracle.history.nodes[&id].crashed_at >= at)
         })
     }),
-    (&[REPORT_OBSTACLE_SILENT], |j| {
+    (&[TOLD_OBSTACLE_SILENT], |j| {
         let mut sent = j.oracle.history.sent.values();
         !sent.any(|it| {
             j.ids("silent").contains(&it.message.from)
@@ -315,30 +315,30 @@ pub(super) const CHECKS: Checks = &[
                 && j.is_awaited(&it.message)
         })
     }),
-    (&[REPORT_OBSTACLE_PAUSED], |j| j.each_history("paused", |node| node.is_paused)),
-    (&[REPORT_OBSTACLE_STALLED], |j| {
+    (&[TOLD_OBSTACLE_PAUSED], |j| j.each_history("paused", |node| node.is_paused)),
+    (&[TOLD_OBSTACLE_STALLED], |j| {
         let nodes = &j.oracle.history.nodes;
         j.ids("stalled").iter().all(|id| nodes[id].is_stalled && !nodes[id].is_down)
     }),
-    (&[REPORT_OBSTACLE_OWN_WRITE], |j| j.each("writing", |id| id == j.id("node"))),
-    (&[REPORT_OBSTACLE_UNASKED], |j| {
+    (&[TOLD_OBSTACLE_OWN_WRITE], |j| j.each("writing", |id| id == j.id("node"))),
+    (&[TOLD_OBSTACLE_UNASKED], |j| {
         let sent = || j.oracle.history.sent.values();
         j.each("unasked", |id| {
             !sent().any(|it| it.is_on(j.id("node"), id) && j.is_request(&it.message))
         })
     }),
-    (&[REPORT_OBSTACLE_SHORT], |j| {
+    (&[TOLD_OBSTACLE_SHORT], |j| {
         j.each("behind", |id| j.latest_request_ends_before(id, j.number("index")))
     }),
-    (&[REPORT_OBSTACLE_REQUEST_UNSENT], |j| {
+    (&[TOLD_OBSTACLE_REQUEST_UNSENT], |j| {
         let queues = j.oracle.queues(j.id("node"));
         j.each("addressed", |id| queues.iter().any(|m| m.to == id && j.names_request(m.kind)))
     }),
-    (&[REPORT_OBSTACLE_REQUEST_HELD], |j| j.each("withheld", |id| j.request_in_flight(id, true))),
-    (&[REPORT_OBSTACLE_REQUEST_IN_FLIGHT], |j| {
+    (&[TOLD_OBSTACLE_REQUEST_HELD], |j| j.each("withheld", |id| j.request_in_flight(id, true))),
+    (&[TOLD_OBSTACLE_REQUEST_IN_FLIGHT], |j| {
         j.each("receiving", |id| j.request_in_flight(id, false))
     }),
-    (&[REPORT_OBSTACLE_REQUEST_INBOX], |j| {
+    (&[TOLD_OBSTACLE_REQUEST_INBOX], |j| {
         j.each_history("unread", |node| node.is_paused)
             && j.each("unread", |id| {
                 j.is_in_inbox(|m| (m.from, m.to) == (j.id("node"), id) && j.is_request(m))

@@ -174,7 +174,7 @@ const CHINESE_TERMS: [(&str, &[&str]); 9] = [
 /// The oracles read English. They cover a Chinese text only if it claims no more than that.
 #[test]
 fn a_chinese_text_uses_one_of_the_words_only_where_the_english_text_does() {
-    let groups = ["told", "report", "zero", "several", "etcd_view", "picture", "spoken"];
+    let groups = ["told", "zero", "several", "etcd_view", "picture", "spoken"];
     let groups =
         [&groups[..], &["detailed", "row", "cause", "fate", "conclusion", "backoff"]].concat();
     let mut faults = Vec::new();

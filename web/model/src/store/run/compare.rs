@@ -5,7 +5,7 @@ pub mod variation;
 
 use super::RunState;
 use super::selection::Selection;
-use crate::i18n::{Key, Sentence};
+use crate::i18n::{Key, keys};
 use crate::store::base::prefs::Depth;
 use story::Matter;
 use strategies::{BackoffComparison, Search};
@@ -58,8 +58,8 @@ impl RunState {
             .node
             .filter(|node| selection.is_user_selected && self.leader() != Some(*node));
         let step = self.describe_step(depth);
-        let is_probing = step.headline == Sentence::ProbeSent;
-        let narrated = match step.subject().matter {
+        let is_probing = step.headline == keys::TOLD_PROBE_SENT;
+        let narrated = match step.subject.matter {
             Matter::Log(follower) => Some(follower),
             _ => None,
         };
@@ -152,7 +152,7 @@ mod tests {
         for _ in 0..150 {
             store.reduce(Time::Step);
             let step = store.run.describe_step(store.screen().depth());
-            if let Sentence::ProbeSent | Sentence::TooShort | Sentence::Back = step.headline {
+            if let keys::TOLD_PROBE_SENT | keys::TOLD_TOO_SHORT | keys::TOLD_BACK = step.headline {
                 let headline = step.headline_text(store.locale());
                 let follower = format!("n{}", compared_follower(&mut store));
                 assert!(headline.contains(&follower), "{follower}: {headline}");

@@ -15,7 +15,7 @@ use course::lesson::Inline;
 use script::Caption;
 use std::rc::Rc;
 use story::rich_text::{RichText, Segment};
-use story::{Matter, StepDescription};
+use story::{Matter, StepReports};
 use timeline::Timeline;
 
 impl Screen<'_> {
@@ -174,7 +174,7 @@ impl Screen<'_> {
 /// cluster that has such a fault or no leader.
 fn is_about_election_or_link(run: &Timeline, depth: Depth) -> bool {
     let step = story::describe_step(run.lab(), run.events(), depth);
-    let subject = step.subject();
+    let subject = &step.subject;
     if matches!(subject.matter, Matter::Election { .. }) || subject.new_role.is_some() {
         return true;
     }
@@ -188,13 +188,13 @@ fn is_about_election_or_link(run: &Timeline, depth: Depth) -> bool {
         _ => false,
     };
     let sets_link = matches!(run.last_input(), Some(Input::Set(Setting::Link { .. })));
-    sets_link || step.covered_events().iter().any(|at| is_about_link(&run.events()[*at]))
+    sets_link || step.covered.iter().any(|at| is_about_link(&run.events()[*at]))
 }
 
 /// Returns the paragraphs that explain a step: the reasons for its headline, then the narration of
 /// its other events. If the only reasons are rules that an earlier step has stated, repeats those
 /// rules.
-fn explanation(step: &StepDescription, locale: Locale) -> Vec<RichText> {
+fn explanation(step: &StepReports, locale: Locale) -> Vec<RichText> {
     let reasons = step.render_reasons(locale);
     let reasons = if reasons.is_empty() { step.render_omitted_rules(locale) } else { reasons };
     let (before, after) = step.before_and_after();

@@ -1,7 +1,7 @@
 //! What the diagram illustrates: a card, a question, a slide, the steps since the previous mark, or
 //! the headline.
 use super::Screen;
-use crate::i18n::Sentence;
+use crate::i18n::keys;
 use crate::store::base::prefs::Tab;
 use crate::store::lectures::stored_view::StoredView;
 use crate::store::run::playback::Playback;
@@ -117,10 +117,11 @@ impl<'a> Illustration<'a> {
     fn headline_query(&self, playback: &Playback) -> Query {
         let run = self.screen.run;
         let headline = playback.narrated_step(run, self.screen.depth());
-        let mut query = Query::of_step(&run.timeline, headline.subject());
+        let mut query = Query::of_step(&run.timeline, &headline.subject);
         query.told_at = playback.narrated_position(run);
         // These count the voters that are left, so a count of votes would seem to contradict them.
-        if matches!(headline.headline, Sentence::Stuck | Sentence::TooFew) && !self.is_at_mark() {
+        if matches!(headline.headline, keys::TOLD_STUCK | keys::TOLD_TOO_FEW) && !self.is_at_mark()
+        {
             query.hidden.push(Kind::Votes);
         }
         query

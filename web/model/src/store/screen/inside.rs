@@ -5,7 +5,7 @@ use crate::store::base::prefs::{Depth, Tab};
 use crate::store::run::playback::Playback;
 use crate::store::run::selection::SourcePicture;
 use analysis::origin::completed_stage;
-use story::StepDescription;
+use story::StepReports;
 use story::why::Step;
 
 /// The field of the Ready loop. A card that names it gets the drawing.
@@ -35,8 +35,8 @@ impl Screen<'_> {
     pub(crate) fn description_of_calls(
         &self,
         playback: &Playback,
-        usual: &StepDescription,
-    ) -> Option<StepDescription> {
+        usual: &StepReports,
+    ) -> Option<StepReports> {
         let (timeline, is_in_tab) =
             (&self.run.timeline, self.shows_node_tab() && self.can_draw_inside());
         let draws_stage = (is_in_tab || self.presents_inside())
@@ -47,7 +47,12 @@ impl Screen<'_> {
         }
         let calls = self.run.step_calls();
         let (before, events) = (calls.before.as_ref()?, timeline.events());
-        Some(Step { before, after: timeline.lab(), events, depth: self.depth() }.explain().report)
+        Some(
+            Step { before, after: timeline.lab(), events, depth: self.depth() }
+                .explain()
+                .report
+                .into(),
+        )
     }
 
     /// Like [`inspected_node`](Self::inspected_node), but stays with the node of playback's last

@@ -2,8 +2,8 @@
 //! section.
 
 use crate::i18n::Locale;
-use ::story::StepDescription;
 use ::story::rich_text::{RichText, Segment, join_sentences, plain};
+use ::story::{Report, StepReports};
 
 /// The maximum number of visible words in the narration of a step.
 const MAX_WORDS: usize = 90;
@@ -25,7 +25,7 @@ impl Telling {
     /// word limit, and the `tip` is the headline's last reason. If `hides_reasons`, all reports are
     /// reduced to their headlines.
     pub(super) fn new(
-        step: &StepDescription,
+        step: &StepReports,
         locale: Locale,
         suggestion: &[Segment],
         tip: Option<RichText>,
@@ -52,7 +52,7 @@ impl Telling {
                 telling.more.push(paragraph.text(locale, |it| at != main || !it.is_shown));
             }
         }
-        let parts = step.reports_in_order().flat_map(StepDescription::parts);
+        let parts = step.reports_in_order().flat_map(|it| &it.parts);
         telling.more.extend(parts.map(|part| paragraph(part).text(locale, |_| true)));
         telling
     }
@@ -98,10 +98,10 @@ impl Sentence {
 struct Paragraph(Vec<Sentence>);
 
 impl Paragraph {
-    fn new(report: &StepDescription, locale: Locale, hides_reasons: bool) -> Self {
+    fn new(report: &Report, locale: Locale, hides_reasons: bool) -> Self {
         let keys = report.keys().take(if hides_reasons { 1 } else { usize::MAX });
         let sentence =
-            |key| Sentence::new(report.render_key(locale, key), locale, ::story::is_essential(key));
+            |key| Sentence::new(report.render(locale, key), locale, ::story::is_essential(key));
         Paragraph(keys.map(sentence).collect())
     }
 

@@ -161,7 +161,7 @@ fn told_move<'a>(
         return Some(latest);
     }
     let description = scene.run.describe_step(scene.depth);
-    description.subject().nodes.iter().copied().find_map(of).or(Some(latest))
+    description.subject.nodes.iter().copied().find_map(of).or(Some(latest))
 }
 
 fn place_followers(
@@ -269,7 +269,6 @@ fn cause(scene: Scene, leader: NodeId, cause: TransitionCause) -> Option<String>
         TransitionCause::Unreachable => keys::PROGRESS_BECAUSE_UNREACHABLE,
         TransitionCause::SnapshotReported { has_arrived: true } => keys::PROGRESS_BECAUSE_ARRIVED,
         TransitionCause::SnapshotReported { has_arrived: false } => keys::PROGRESS_BECAUSE_FAILED,
-        _ => return None,
     };
     Some(scene.text(key))
 }

@@ -6,7 +6,7 @@ mod tests;
 
 use super::rehearsal::MAX_WAIT_STEPS;
 use super::{Commands, rejection_notice};
-use crate::i18n::{Locale, Sentence, keys};
+use crate::i18n::{Locale, keys};
 use crate::store::run::RunState;
 use crate::store::run::action_name::ActionName;
 use crate::store::run::playback::Focus;
@@ -14,7 +14,7 @@ use caused::SetUp;
 use cluster::input::{Input, InputError, NodeInput};
 use plan::{Obstacle, Preparation};
 use raft_core::ProgressState;
-use story::StepDescription;
+use story::StepReports;
 use timeline::INPUT_LIMIT;
 
 pub(in crate::store) use caused::CausedRejection;
@@ -51,13 +51,13 @@ impl RunState {
     /// Returns whether `step` shows a log repair in which the `RejectHint` skipped no entries, in a
     /// run that the user has changed. The narration then adds a tip on when a hint helps. Returns
     /// `false` during another follower's backoff, because that one may be using a hint.
-    pub(crate) fn has_missed_hint(&self, step: &StepDescription) -> bool {
+    pub(crate) fn has_missed_hint(&self, step: &StepReports) -> bool {
         if !self.user.has_input {
             return false;
         }
-        let own_backoffs = step.reasons.iter().find_map(|reason| match reason {
-            Sentence::BackSureWhy | Sentence::BackOneWhy => Some(1),
-            Sentence::DropsWithoutBackoff => Some(0),
+        let own_backoffs = step.reasons.iter().find_map(|reason| match *reason {
+            keys::TOLD_BACK_SURE_WHY | keys::TOLD_BACK_ONE_WHY => Some(1),
+            keys::TOLD_DROPS_WITHOUT_BACKOFF => Some(0),
             _ => None,
         });
         own_backoffs.is_some_and(|own| {

@@ -17,7 +17,7 @@ use crate::store::run::setup::Source;
 use cluster::input::{Input, NetworkInput, NodeInput};
 use diagram::meaning::Meaning;
 use raft_core::{Index, NodeId};
-use story::StepDescription;
+use story::StepReports;
 use timeline::lab::Lab;
 
 /// The leader at the opening of the start scenario.
@@ -48,13 +48,13 @@ impl RunState {
     /// Defines the word that a `step` of a demonstration is the first to be about.
     pub(crate) fn definition(
         &self,
-        step: &StepDescription,
+        step: &StepReports,
         locale: Locale,
         depth: Depth,
     ) -> Option<String> {
         use StartAction::{CrashLeader, FollowProposal, Reconnect};
         let (action, headline) = (self.demonstration()?, step.keys().next()?);
-        let is_about_leader = step.subject().nodes.first() == Some(&LEADER);
+        let is_about_leader = step.subject.nodes.first() == Some(&LEADER);
         let of_marker = |marker: Meaning| Some(marker.text(locale, depth));
         match (action, headline, depth) {
             (Reconnect, keys::TOLD_REJECTION_SENT, Depth::Etcd) => {
@@ -62,12 +62,12 @@ impl RunState {
             }
             _ if !is_about_leader => None,
             (FollowProposal, keys::TOLD_TAKES, Depth::Etcd) => of_marker(Meaning::Unstable),
-            (FollowProposal, keys::REPORT_IN_STORAGE, Depth::Etcd) => of_marker(Meaning::Storage),
-            (FollowProposal, keys::REPORT_LEAVES_UNSTABLE, Depth::Etcd) => {
+            (FollowProposal, keys::TOLD_IN_STORAGE, Depth::Etcd) => of_marker(Meaning::Storage),
+            (FollowProposal, keys::TOLD_LEAVES_UNSTABLE, Depth::Etcd) => {
                 Some(locale.get(keys::MEANING_IN_BOTH).into_owned())
             }
             (FollowProposal, keys::TOLD_KNOWS, _) => of_marker(Meaning::Committed),
-            (FollowProposal, keys::REPORT_MOVES_APPLIED, Depth::Etcd)
+            (FollowProposal, keys::TOLD_MOVES_APPLIED, Depth::Etcd)
             | (FollowProposal, keys::TOLD_APPLIES, Depth::Paper) => of_marker(Meaning::Applied),
             (CrashLeader, keys::TOLD_CRASH_LOSES, Depth::Etcd) => {
                 of_marker(Meaning::CommittedOnDisk)

@@ -7,7 +7,7 @@ use crate::store::run::RunState;
 use crate::store::run::player::Player;
 use analysis::evidence::{Evidence, Query};
 use outline::Importance;
-use story::StepDescription;
+use story::StepReports;
 use story::rich_text::{RichText, Segment, plain};
 use wording::speaker::{Speaker, word_count};
 
@@ -20,7 +20,7 @@ const RESULT_MS: f64 = 2_000.0;
 /// A step's narration, which stays on screen while playback moves on.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Narrated {
-    description: StepDescription,
+    description: StepReports,
     position: usize,
     pub importance: Importance,
     /// A headline about the cluster's state cannot stay, because it is true only at its own step.
@@ -46,7 +46,7 @@ impl Narrated {
         let reasons = Vec::from_iter(reasons.filter(|(_, text)| !text.is_empty()));
         let essential_reason = reasons.iter().rfind(|(key, _)| story::is_essential(*key));
         let reason = essential_reason.or(reasons.first()).map(|(_, text)| text.clone());
-        let essential = step.also().iter().find(|it| it.keys().take(1).any(story::is_essential));
+        let essential = step.also().find(|it| it.keys().take(1).any(story::is_essential));
         let essential = essential.map(|it| it.render(locale, it.headline));
         story::rich_text::join_sentences(locale, reason.into_iter().chain(essential))
     }
@@ -64,7 +64,7 @@ impl Playback {
     /// Returns the description to show. During an animated step and between two stops of playback,
     /// the steps pass too quickly to read. The description is then that of the last stop, or else
     /// it says what the cluster is waiting for.
-    pub(crate) fn narrated_step(&self, run: &RunState, depth: Depth) -> StepDescription {
+    pub(crate) fn narrated_step(&self, run: &RunState, depth: Depth) -> StepReports {
         let is_still = !self.is_playing() && self.skip.is_none() && !self.is_streaming(run);
         match self.lingering_stop(run) {
             Some(last_stop) => last_stop.description.clone(),
@@ -100,7 +100,7 @@ impl Playback {
         if stop.importance == Importance::Important && !has_only_caption {
             let evidence = Evidence::find(
                 &run.timeline,
-                &Query::of_step(&run.timeline, stop.description.subject()),
+                &Query::of_step(&run.timeline, &stop.description.subject),
             );
             let parts = evidence
                 .backoff_at(stop.position)

@@ -6,7 +6,7 @@ use crate::store::base::prefs::Depth;
 use crate::store::run::RunState;
 use crate::store::run::player::{Player, delivers};
 use outline::Stops;
-use story::StepDescription;
+use story::StepReports;
 use timeline::EventKinds;
 
 /// Maximum number of steps that are searched for the delivery of the selected message.
@@ -29,7 +29,7 @@ impl RunState {
     }
 
     /// Returns the narration of the current step, with the reasons that are slow to verify.
-    pub(crate) fn explain_step(&self, depth: Depth) -> StepDescription {
+    pub(crate) fn explain_step(&self, depth: Depth) -> StepReports {
         let explain = || {
             let step = self.abridge(depth, story::explain_step(&self.timeline, depth));
             let is_quiet =
@@ -45,12 +45,12 @@ impl RunState {
     }
 
     /// Shortens `step`, a description of the current step.
-    pub(crate) fn abridge(&self, depth: Depth, step: StepDescription) -> StepDescription {
+    pub(crate) fn abridge(&self, depth: Depth, step: StepReports) -> StepReports {
         self.readers.narrator.borrow_mut().abridge(&self.timeline, depth, step)
     }
 
     /// Returns the narration of the current step, without the reasons that are slow to verify.
-    pub(crate) fn describe_step(&self, depth: Depth) -> StepDescription {
+    pub(crate) fn describe_step(&self, depth: Depth) -> StepReports {
         story::describe_step(self.lab(), self.timeline.events(), depth)
     }
 }

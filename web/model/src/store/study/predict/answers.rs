@@ -136,7 +136,7 @@ impl Predictor<'_> {
         // remaining answers.
         let evidence = card.later.is_empty().then(|| {
             let step = story::describe_step(after.lab(), after.events(), self.player.depth);
-            Evidence::find(&after, &Query::of_step(&after, step.subject()))
+            Evidence::find(&after, &Query::of_step(&after, &step.subject))
         });
         card.evidence = Some(evidence.unwrap_or_default());
         card.outcome = Some((after.lab().clone(), after.events().to_vec()));

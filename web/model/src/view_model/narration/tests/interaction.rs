@@ -114,7 +114,7 @@ fn the_other_reports_of_a_step_follow_the_headline() {
 fn the_details_list_a_cause_before_its_effect() {
     let mut store = store(&[("scenario", "figure-7")]);
     let is_rejection = |store: &Store| {
-        store.run.describe_step(store.screen().depth()).headline == Sentence::TooShort
+        store.run.describe_step(store.screen().depth()).headline == keys::TOLD_TOO_SHORT
     };
     assert!((0..2_000).any(|_| {
         store.reduce(Time::Step);
@@ -134,7 +134,7 @@ fn the_details_of_a_rejection_name_the_terms_as_the_view_does() {
     ] {
         let mut store = store(&[("scenario", "follower-into-snapshot"), ("depth", depth)]);
         let is_rejection = |store: &Store| {
-            store.run.describe_step(store.screen().depth()).headline == Sentence::TooShort
+            store.run.describe_step(store.screen().depth()).headline == keys::TOLD_TOO_SHORT
         };
         assert!(seek_until(&mut store, is_rejection));
         let fields = details(store.scene()).fields;
@@ -154,7 +154,7 @@ fn a_restart_that_makes_a_rejection_certain_offers_to_skip_to_it() {
     assert_eq!(vm(&store).offer, Some(Offer::SkipToRejection));
     store.reduce(Time::SkipToRejection);
     assert_eq!(vm(&store).nodes.first(), Some(&3));
-    assert_eq!(store.run.describe_step(store.screen().depth()).headline, Sentence::TooShort);
+    assert_eq!(store.run.describe_step(store.screen().depth()).headline, keys::TOLD_TOO_SHORT);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Tests of the start page's run and its three actions.
 use crate::action::{Client, Command, Run, StartAction, Time, View};
-use crate::i18n::Sentence;
+use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::prefs::{Depth, Motion, StopAt, Tab};
 use crate::store::screen::network::NetworkPlace;
@@ -199,8 +199,8 @@ fn a_rejection_outranks_the_change_of_term_in_its_step() {
     );
     expect!["n3 rejects the MsgApp: its log ends at index 1. | It has no entry at Index 2 to compare with LogTerm 1. It searches its log backward for a term of at most 1 and finds term 1 at index 1. That index becomes the RejectHint."].assert_eq(&narration(&store));
     let step = store.run.describe_step(store.screen().depth());
-    let also: Vec<_> = step.also().iter().map(|report| report.headline).collect();
-    assert_eq!(also, [Sentence::Follows]);
+    let also: Vec<_> = step.also().map(|report| report.headline).collect();
+    assert_eq!(also, [keys::TOLD_FOLLOWS]);
     let vm = crate::view_model::narration::narration(
         store.scene(),
         store.screen(),
@@ -227,7 +227,8 @@ fn ordinary_playback_holds_the_four_headlines_of_a_rejection() {
         );
     }
     held.dedup();
-    let stops = [Sentence::ProbeSent, Sentence::TooShort, Sentence::RejectionSent, Sentence::Back];
+    let stops =
+        [keys::TOLD_PROBE_SENT, keys::TOLD_TOO_SHORT, keys::TOLD_REJECTION_SENT, keys::TOLD_BACK];
     held.retain(|headline| stops.contains(headline));
     assert_eq!(held, stops);
 }

@@ -45,7 +45,7 @@ impl Roles {
 }
 
 fn rename(mut action: Input, matching: &Matching) -> Input {
-    if let Input::Load { rate, node } = *action {
+    if let Input::Load { rate, node } = action {
         return Input::load(rate, node.map(|id| matching[id as usize]));
     }
     let nodes: Vec<&mut NodeId> = match &mut action {

@@ -1,6 +1,6 @@
 //! Tests where the tour of a scenario stops.
 use crate::action::{Direction, Run, Time, View};
-use crate::i18n::{Locale, Sentence};
+use crate::i18n::{Locale, keys};
 use crate::store::Store;
 use crate::store::base::prefs::{Depth, Motion, StopAt};
 use crate::view_model;
@@ -164,5 +164,5 @@ fn figure_7_becomes_quiet_within_45_clicks_after_switching_to_the_etcd_view() {
     store.view.prefs.stop = StopAt::default();
     store.reduce(View::Depth(Depth::Etcd));
     store.repeat(45, Time::Clicker(Direction::Next));
-    assert_eq!(store.run.describe_step(store.screen().depth()).headline, Sentence::Quiet);
+    assert_eq!(store.run.describe_step(store.screen().depth()).headline, keys::TOLD_QUIET);
 }

@@ -69,6 +69,5 @@ fn target(value: DrawnValue) -> Option<Target> {
         DrawnValue::Next => Target::Next,
         DrawnValue::Inflights => Target::Inflights,
         DrawnValue::Response(_) => Target::Response,
-        _ => return None,
     })
 }

@@ -198,7 +198,7 @@ impl Frame<'_> {
         if self.headline.contains("no node has marked") {
             let committed = self.drawn.run.nodes.iter().map(|it| it.log.committed).max();
             let description = store.run.explain_step(depth);
-            assert!(committed < description.subject().indexes.iter().copied().max());
+            assert!(committed < description.subject.indexes.iter().copied().max());
         } else if depth == Depth::Etcd && self.headline.contains(" committed") && !is_result {
             // A result comes after the commit. `check_result` has compared it with the logs.
             self.check_committed_marker_moves();
