@@ -46,7 +46,7 @@ pub fn is_turning_point(run: &Timeline) -> bool {
         }
         Event::Client(_) => true,
         Event::Log(LogEvent::RejectHandled { follower, stale: false, .. }) => {
-            !earlier(Topic::Repair(*follower)).any(|it| matches!(it.fact, Fact::BackedOff { .. }))
+            !earlier(Topic::Repair(*follower)).any(|it| matches!(it.fact, Fact::BackedOff(_)))
         }
         _ => false,
     };

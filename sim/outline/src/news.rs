@@ -174,7 +174,7 @@ impl Told {
     fn of_repair(&mut self, run: &Timeline, follower: NodeId) -> Option<News> {
         let mut notes = run.journal().until(Topic::Repair(follower), run.position());
         let fact = &notes.next().filter(|note| note.position == run.position())?.fact;
-        let is_open = |fact: &&Fact| matches!(fact, Fact::Rejected(_) | Fact::BackedOff { .. });
+        let is_open = |fact: &&Fact| matches!(fact, Fact::Rejected(_) | Fact::BackedOff(_));
         let mut earlier = notes.map(|note| &note.fact).take_while(is_open);
         self.is_disturbed = true;
         let importance = match fact {
@@ -187,9 +187,7 @@ impl Told {
                 }
                 Important
             }
-            Fact::BackedOff { .. } if earlier.all(|it| matches!(it, Fact::Rejected(_))) => {
-                Important
-            }
+            Fact::BackedOff(_) if earlier.all(|it| matches!(it, Fact::Rejected(_))) => Important,
             _ => Notable,
         };
         Some((if self.echoes.contains(&follower) { Detail } else { importance }, Repair(follower)))

@@ -108,10 +108,7 @@ pub enum Fact {
     TimerExpired(Arc<[Timer]>),
     Rejected(Arc<Rejection>),
     /// The leader has handled a rejection.
-    BackedOff {
-        next_before: Index,
-        next_after: Index,
-    },
+    BackedOff(Arc<Retreat>),
     /// The follower has accepted an append whose previous entry is at `index`.
     Matched {
         index: Index,
@@ -206,8 +203,6 @@ pub struct Note {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Journal {
     notes: LiteMap<Topic, Vector<Note>>,
-    /// The details of each [`Fact::BackedOff`], whose fields are frozen, with its position.
-    retreats: Vector<(usize, Arc<Retreat>)>,
     /// Each change of the scope of the repairs, with its position.
     scopes: Vector<(usize, Option<Arc<RepairScope>>)>,
 }
@@ -224,13 +219,6 @@ impl Journal {
     /// Returns the position of the latest note on a topic, up to and including `position`.
     pub fn latest(&self, topic: Topic, position: usize) -> Option<usize> {
         self.until(topic, position).next().map(|note| note.position)
-    }
-
-    /// Iterates over the details of the [`Fact::BackedOff`] notes at `position`.
-    pub fn retreats_at(&self, position: usize) -> impl Iterator<Item = &Arc<Retreat>> {
-        let [start, end] =
-            [position, position + 1].map(|it| partition_point(&self.retreats, |(at, _)| *at < it));
-        (start..end).map(|at| &self.retreats[at].1)
     }
 
     /// Returns the latest step up to `position` in which a leader's `Progress` for a follower took
@@ -286,7 +274,6 @@ impl Journal {
         for (_, notes) in &mut self.notes {
             notes.truncate(partition_point(notes, |note| note.position <= position));
         }
-        self.retreats.truncate(partition_point(&self.retreats, |(at, _)| *at <= position));
         self.scopes.truncate(partition_point(&self.scopes, |(at, _)| *at <= position));
         self.notes.retain(|_, notes| !notes.is_empty());
     }

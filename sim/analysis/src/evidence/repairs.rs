@@ -78,13 +78,8 @@ impl Interval<'_> {
             match (&note.fact, repair.rejections.last()) {
                 (Fact::Acknowledged, None) => {}
                 (Fact::Matched { index }, None) => repair.matched = Some(*index),
-                (&Fact::BackedOff { next_after, .. }, _) => {
-                    let mut of_step = self.run.journal().retreats_at(note.position);
-                    repair.retreats.extend(
-                        of_step
-                            .find(|it| (it.follower, it.next_after) == (follower, next_after))
-                            .cloned(),
-                    );
+                (Fact::BackedOff(retreat), _) => {
+                    repair.retreats.push(retreat.clone());
                     repair.retreated_at.get_or_insert(note.position);
                 }
                 (Fact::Rejected(rejection), _) => {

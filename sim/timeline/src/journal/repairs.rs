@@ -92,7 +92,7 @@ impl Recorder<'_> {
             return;
         };
         let topic = Topic::Repair(follower);
-        let is_repeated = matches!(self.facts(topic).next(), Some(Fact::BackedOff { next_after: last, .. }) if *last == next_after);
+        let is_repeated = matches!(self.facts(topic).next(), Some(Fact::BackedOff(last)) if last.next_after == next_after);
         if is_repeated || self.open_rejection(follower).is_none_or(|it| it.leader != leader) {
             return;
         }
@@ -116,8 +116,7 @@ impl Recorder<'_> {
             next_after,
             next_after_snapshot,
         };
-        self.journal.retreats.push_back((self.position, Arc::new(retreat)));
-        self.add(topic, Fact::BackedOff { next_before, next_after });
+        self.add(topic, Fact::BackedOff(Arc::new(retreat)));
     }
 
     /// Returns the latest rejection of a follower, unless its repair has been superseded.
@@ -133,7 +132,7 @@ impl Recorder<'_> {
     /// Returns the latest rejection of a follower that has accepted no append since.
     fn open_rejection(&self, follower: NodeId) -> Option<&Rejection> {
         let latest = self.facts(Topic::Repair(follower)).next()?;
-        let is_open = matches!(latest, Fact::Rejected(_) | Fact::BackedOff { .. });
+        let is_open = matches!(latest, Fact::Rejected(_) | Fact::BackedOff(_));
         self.latest_rejection(follower).filter(|_| is_open)
     }
 
