@@ -69,7 +69,7 @@ pub(crate) fn check_completed(file: &Path, failure: Option<ScriptError>) -> Resu
 pub(crate) fn print_warnings(file: &Path, source: &str, run: &Run) {
     let mut warnings = [&run.remarks[..], &run.departures].concat();
     warnings.extend(initial_logs::located_warning(source, run));
-    warnings.sort_by_key(ScriptError::line);
+    warnings.sort_by_key(|it| it.line);
     if !warnings.is_empty() {
         eprintln!("{}", format_lines(file, "warning: ", &warnings));
     }
@@ -83,8 +83,8 @@ pub(crate) fn format_errors(file: &Path, errors: &[ScriptError]) -> String {
 /// Formats errors like [`format_errors`], with `kind`, such as `warning: `, before each reason.
 pub(crate) fn format_lines(file: &Path, kind: &str, errors: &[ScriptError]) -> String {
     let line = |error: &ScriptError| {
-        let column = error.column().map_or(String::new(), |column| format!(":{column}"));
-        let (line, reason) = (error.line(), error.reason());
+        let column = error.column.map_or(String::new(), |column| format!(":{column}"));
+        let (line, reason) = (error.line, &error.reason);
         format!("{}:{line}{column}: {kind}{reason}", files::name(file))
     };
     errors.iter().map(line).collect::<Vec<_>>().join("\n")

@@ -16,7 +16,7 @@ const MAX_WIDTH: usize = 100;
 pub(super) fn describe(file: &str, difference: &Difference) -> String {
     let mut text = format!("{file}:{}: {}\n", difference.line, difference.command);
     if let Some(error) = &difference.error {
-        let _ = writeln!(text, "  error: {}", error.reason());
+        let _ = writeln!(text, "  error: {}", error.reason);
     }
     let expected: Vec<&str> = difference.expected.lines().collect();
     let actual: Vec<&str> = difference.actual.lines().collect();

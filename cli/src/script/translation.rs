@@ -1,145 +1,140 @@
-//! Translates the common script errors into Chinese.
-//!
-//! A [`ScriptError`] holds its reason as English text, so the reason is matched against templates.
-//! Text that matches no template stays in English.
-use script::ScriptError;
+//! Translates the reasons of script errors into Chinese.
+use cluster::input::InputError;
+use datadriven::{Expected, Reason, ScriptError};
 use story::i18n::Locale;
-
-/// English templates and their translations. The first match applies. `{}` is copied, and `{*}` is
-/// translated in turn. Both languages have their placeholders in the same order.
-const TEMPLATES: &[(&str, &str)] = &[
-    ("expected {*}, found the end of the command", "预期：{*}；但命令已结束"),
-    ("expected {*}, found `{}`", "预期：{*}；实际：`{}`"),
-    ("{*} (did you mean `{}`?)", "{*}（是否想输入 `{}`？）"),
-    ("unknown command `{}`", "未知命令 `{}`"),
-    ("`{}` is not possible: {*}", "无法执行 `{}`：{*}"),
-    ("`{}` was not reached within {} ms: {}", "`{}` 在 {} 毫秒内未能成立：{}"),
-    ("`{}` does not hold: {*}", "`{}` 不成立：{*}"),
-    ("{*} in `{}`", "{*}（在 `{}` 中）"),
-    // Why a command is not possible.
-    ("n{} is down; restart it first", "n{} 已宕机，请先重启它"),
-    ("n{} is running; crash it first", "n{} 正在运行，请先让它崩溃"),
-    ("n{} is not paused", "n{} 没有暂停"),
-    ("there is no leader", "没有领导者"),
-    // What was expected.
-    ("the end of the command", "命令到此结束"),
-    ("`cluster` as the first command", "第一条命令是 `cluster`"),
-    ("`{}` only once", "`{}` 只出现一次"),
-    ("`{}` or `{}`, not both", "`{}` 与 `{}` 只用其中一个"),
-    ("`==` to compare", "用 `==` 进行比较"),
-    ("1 to {} nodes", "1 到 {} 个节点"),
-    ("a number of nodes", "节点数"),
-    ("a node from 1 to {}", "1 到 {} 之间的节点"),
-    ("a node id or `leader`", "节点 ID 或 `leader`"),
-    ("two different nodes", "两个不同的节点"),
-    ("a count from {} to {}", "{} 到 {} 之间的次数"),
-    ("a closing `{}`", "配对的 `{}`"),
-    ("a condition such as {*}", "条件，例如 {*}"),
-    ("up(1) or committed(1) >= 5", "up(1) 或 committed(1) >= 5"),
-    ("a duration such as {*}, or `until` and a condition", "时长（例如 {*}），或者 `until` 加条件"),
-    ("a duration such as {*}", "时长，例如 {*}"),
-    ("a fraction such as {*}", "比例，例如 {*}"),
-    ("a key and its value, such as {}", "键和值，例如 {}"),
-    ("a link such as {}", "链路，例如 {}"),
-    ("a message type such as {}", "消息类型，例如 {}"),
-    ("a setting such as {}", "设置，例如 {}"),
-    ("a mark defined earlier in the script", "脚本前面已定义的标记"),
-    ("a mark defined in this script", "本脚本中定义的标记"),
-];
-
-/// Limits the nesting of templates, because a reason can quote any text of the script.
-const MAX_DEPTH: usize = 4;
 
 /// Returns the error with its reason in the language of `locale`.
 pub(super) fn localize(error: ScriptError, locale: Locale) -> ScriptError {
     if locale != Locale::ZH {
         return error;
     }
-    let translated = ScriptError::new(error.line(), translate(&error.reason(), MAX_DEPTH));
-    match error.column() {
-        Some(column) => translated.with_column(column),
-        None => translated,
-    }
+    ScriptError { reason: Box::new(reason_in_chinese(&error.reason).into()), ..error }
 }
 
-fn translate(text: &str, depth: usize) -> String {
-    let apply = |(english, chinese): &(&str, &str)| {
-        let mut values = capture(english, text)?.into_iter();
-        let mut parts = chinese.split('{');
-        let mut result = parts.next()?.to_string();
-        for part in parts {
-            let ((kind, literal), value) = (part.split_once('}')?, values.next()?);
-            match kind {
-                "*" => result += &translate(value, depth.checked_sub(1)?),
-                _ => result += value,
-            }
-            result += literal;
-        }
-        Some(result)
+fn reason_in_chinese(reason: &Reason) -> String {
+    let hint = |similar: &Option<String>| {
+        similar.as_ref().map_or(String::new(), |word| format!("（是否想输入 `{word}`？）"))
     };
-    let translated = TEMPLATES.iter().find_map(apply);
-    translated.or_else(|| translate_list(text)).unwrap_or_else(|| text.to_string())
-}
-
-/// Returns the parts of `text` that fill the placeholders, or `None` if it does not match.
-fn capture<'a>(template: &str, text: &'a str) -> Option<Vec<&'a str>> {
-    let mut parts = template.split('{').peekable();
-    let mut rest = text.strip_prefix(parts.next()?)?;
-    let mut values = Vec::new();
-    while let Some(part) = parts.next() {
-        let (_, literal) = part.split_once('}')?;
-        let (value, after) = match parts.peek() {
-            Some(_) => rest.split_once(literal)?,
-            None => (rest.strip_suffix(literal)?, ""),
-        };
-        values.push(value);
-        rest = after;
+    match reason {
+        Reason::Syntax { expected, similar, found } => {
+            let found = found
+                .as_ref()
+                .map_or("但命令已结束".to_owned(), |it| format!("实际：`{it}`"));
+            format!("预期：{}{}；{found}", expected_in_chinese(expected), hint(similar))
+        }
+        Reason::UnknownCommand { word, similar } => format!("未知命令 `{word}`{}", hint(similar)),
+        Reason::Rejected { command, error } => {
+            format!("无法执行 `{command}`：{}", rejection_in_chinese(error))
+        }
+        Reason::NoLeader { command } => format!("无法执行 `{command}`：没有领导者"),
+        Reason::NotReached { condition, within_ms, unmet } => {
+            format!("`{condition}` 在 {within_ms} 毫秒内未能成立：{unmet}")
+        }
+        Reason::DoesNotHold { condition, readings } => {
+            let readings = readings.iter().map(|(call, value)| format!("{call} 为 {value}"));
+            format!("`{condition}` 不成立：{}", Vec::from_iter(readings).join("，"))
+        }
+        Reason::Other(text) => text.clone(),
     }
-    rest.is_empty().then_some(values)
 }
 
-/// Translates a list of names, such as `a, b or c`, or of values, such as `a is 1, b is 2`.
-fn translate_list(text: &str) -> Option<String> {
-    let is_item = |item: &str| item.split(" is ").all(|word| !word.contains(' '));
-    let mut items = text.split(", ").flat_map(|part| part.split(" or "));
-    let separator = if text.contains(" is ") { "，" } else { "、" };
-    items.all(is_item).then(|| {
-        let text = text.replace(", ", separator);
-        text.replace(" or ", " 或 ").replace(" is ", " 为 ")
-    })
+/// The rare rejections stay in English.
+fn rejection_in_chinese(error: &InputError) -> String {
+    match error {
+        InputError::NodeDown { node } => format!("n{node} 已宕机，请先重启它"),
+        InputError::NodeUp { node } => format!("n{node} 正在运行，请先让它崩溃"),
+        InputError::NotPaused { node } => format!("n{node} 没有暂停"),
+        _ => error.to_string(),
+    }
+}
+
+fn expected_in_chinese(expected: &Expected) -> String {
+    match expected {
+        Expected::Command => "命令".to_owned(),
+        Expected::EndOfCommand => "命令到此结束".to_owned(),
+        Expected::ClusterFirst => "第一条命令是 `cluster`".to_owned(),
+        Expected::OnlyOnce(name) => format!("`{name}` 只出现一次"),
+        Expected::NotBoth(first, second) => format!("`{first}` 与 `{second}` 只用其中一个"),
+        Expected::DoubleEquals => "用 `==` 进行比较".to_owned(),
+        Expected::NodeCount => "节点数".to_owned(),
+        Expected::NodeCountUpTo(max) => format!("1 到 {max} 个节点"),
+        Expected::Node => "节点 ID 或 `leader`".to_owned(),
+        Expected::NodeUpTo(max) => format!("1 到 {max} 之间的节点"),
+        Expected::TwoNodes => "两个不同的节点".to_owned(),
+        Expected::CountUpTo(max) => format!("1 到 {max} 之间的次数"),
+        Expected::ClosingQuote => "配对的 `\"`".to_owned(),
+        Expected::Condition => "条件，例如 leader == 1".to_owned(),
+        Expected::ConditionWithFunction => "条件，例如 up(1) 或 committed(1) >= 5".to_owned(),
+        Expected::Duration => "时长，例如 500ms 或 2s".to_owned(),
+        Expected::DurationOrUntil => "时长（例如 500ms 或 2s），或者 `until` 加条件".to_owned(),
+        Expected::Fraction => "比例，例如 5% 或 0.05".to_owned(),
+        Expected::Pair => "键和值，例如 x=1".to_owned(),
+        Expected::Link => "链路，例如 1->3".to_owned(),
+        Expected::MessageType => "消息类型，例如 MsgApp".to_owned(),
+        Expected::Setting => "设置，例如 prevote=true".to_owned(),
+        Expected::Mark => "本脚本中定义的标记".to_owned(),
+        Expected::EarlierMark => "脚本前面已定义的标记".to_owned(),
+        Expected::OneOf(words) => match &words[..] {
+            [most @ .., last] if !most.is_empty() => format!("{} 或 {last}", most.join("、")),
+            _ => expected.to_string(),
+        },
+        Expected::InIteration(expected, command) => {
+            format!("{}（在 `{command}` 中）", expected_in_chinese(expected))
+        }
+        Expected::Other(text) => text.clone(),
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    /// The recorded errors of the script parser and the player.
-    const ERRORS: &str = include_str!("../../../sim/script/src/tests/errors.txt");
-
-    fn literals(template: &str) -> impl Iterator<Item = &str> {
-        template.split("{}").flat_map(|part| part.split("{*}"))
-    }
-
-    /// A template would silently stop matching if its English message were reworded.
-    #[test]
-    fn every_template_translates_a_recorded_error() {
-        let reasons = ERRORS.lines().filter_map(|line| {
-            let (_, reason) = line.strip_prefix("=> ")?.split_once(": ")?;
-            Some(translate(reason, MAX_DEPTH))
-        });
-        let translated: Vec<_> = reasons.collect();
-        for (english, chinese) in TEMPLATES {
-            assert_eq!(literals(english).count(), literals(chinese).count());
-            let uses_it = |text: &String| literals(chinese).all(|part| text.contains(part));
-            assert!(translated.iter().any(uses_it), "{english}");
-        }
+    fn first_error(commands: &str) -> String {
+        let script = format!("cluster nodes=3\n{commands}");
+        let error = script::open(&script, &Default::default()).unwrap_err();
+        localize(error, Locale::ZH).reason.to_string()
     }
 
     #[test]
-    fn text_without_a_template_stays_in_english() {
-        assert_eq!(
-            translate("expected a cat or a dog, found `a or b`", MAX_DEPTH),
-            "预期：a cat or a dog；实际：`a or b`"
-        );
+    fn the_parser_and_the_player_give_reasons_that_can_be_translated() {
+        let commands = [
+            "crsh 1",
+            "crash 9",
+            "crash",
+            "crash 1\ncrash 1",
+            "crash leader",
+            "run",
+            "run until leader max=1ms",
+            "expect term(1) == 7",
+            "expect leader = 1",
+            "repeat 5 crash {n}",
+            "set probe=decrment",
+            "set loss=much",
+            "cut 1->1",
+            "put 1 \"x",
+            "cluster",
+        ];
+        expect_test::expect![[r#"
+            未知命令 `crsh`（是否想输入 `crash`？）
+            预期：1 到 3 之间的节点；实际：`9`
+            预期：节点 ID 或 `leader`；但命令已结束
+            无法执行 `crash 1`：n1 已宕机，请先重启它
+            无法执行 `crash leader`：没有领导者
+            预期：时长（例如 500ms 或 2s），或者 `until` 加条件；但命令已结束
+            `leader` 在 1 毫秒内未能成立：`leader` does not hold (leader is 0)
+            `term(1) == 7` 不成立：term(1) 为 0
+            预期：用 `==` 进行比较；实际：`=`
+            预期：1 到 3 之间的节点（在 `crash 4` 中）；实际：`{n}`
+            预期：decrement、last-index 或 term-hint（是否想输入 `decrement`？）；实际：`decrment`
+            预期：比例，例如 5% 或 0.05；实际：`much`
+            预期：两个不同的节点；实际：`1`
+            预期：配对的 `"`；但命令已结束
+            预期：`cluster` only once, as the first command；实际：`cluster`"#]]
+        .assert_eq(&commands.map(first_error).join("\n"));
+    }
+
+    #[test]
+    fn the_text_of_a_script_is_never_translated() {
+        assert!(first_error("expect kv(1,x) == \"a or b, c is d\"").contains("a or b, c is d"));
     }
 }

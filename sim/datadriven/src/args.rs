@@ -104,7 +104,7 @@ impl<'a> Args<'a> {
     }
 
     fn error(self, column: usize, expected: &str, found: Option<&str>) -> ScriptError {
-        ScriptError::unexpected(self.directive.line, column, expected, found)
+        ScriptError::unexpected(self.directive.line, column, expected.into(), found)
     }
 }
 

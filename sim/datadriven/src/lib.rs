@@ -18,21 +18,20 @@
 #![forbid(unsafe_code)]
 
 pub mod args;
-mod compat;
 mod diff;
 mod encoding;
 mod error;
+mod expected;
 mod line;
 mod punctuation;
 mod reader;
 mod record;
 mod suggest;
 
-#[allow(deprecated)]
-pub use compat::{Answer, NoText, ParseError, Problem, similar, straight};
 pub use diff::{CommandOutput, Difference, UNKNOWN_COMMAND, missing_separator};
 pub use encoding::{DecodeError, decode};
-pub use error::{ERROR_LIMIT, ScriptError};
+pub use error::{ERROR_LIMIT, Reason, ScriptError};
+pub use expected::Expected;
 pub use line::{Arg, parse_line};
 pub use punctuation::normalize_punctuation;
 pub use reader::parse;

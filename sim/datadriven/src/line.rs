@@ -12,10 +12,10 @@ pub struct Arg {
 }
 
 /// The 1-based column of a syntax error and its message.
-pub(super) type LineError = (usize, &'static str);
+type LineError = (usize, &'static str);
 
-pub(super) const MISSING_KEY: &str = "expected the name of an argument, found `=`";
-pub(super) const UNCLOSED_PARENTHESIS: &str = "expected `)` before the end of the line";
+const MISSING_KEY: &str = "expected the name of an argument, found `=`";
+const UNCLOSED_PARENTHESIS: &str = "expected `)` before the end of the line";
 
 /// Splits a directive into its command and arguments. An empty line has an empty command.
 ///

@@ -80,8 +80,8 @@ impl<'a> Reader<'a> {
                 continue;
             }
             let text = self.join_continued(trimmed);
-            let (command, args) =
-                parse_line(&text).map_err(|error| ScriptError::malformed_argument(line, error))?;
+            let (command, args) = parse_line(&text)
+                .map_err(|(column, reason)| ScriptError::new(line, reason).with_column(column))?;
             if command.is_empty() {
                 self.comment.closed = true;
                 continue;
@@ -130,7 +130,10 @@ impl<'a> Reader<'a> {
                 Some(SEPARATOR) => break,
                 Some(text) => push_line(&mut input, text),
                 None => {
-                    return Err(ScriptError::unterminated_input(directive.line, directive.command));
+                    let command = directive.command;
+                    let reason =
+                        format!("expected `----` after `{command}`, found the end of the file");
+                    return Err(ScriptError::new(directive.line, reason));
                 }
             }
         }
@@ -195,7 +198,8 @@ impl<'a> Reader<'a> {
             }
             push_line(&mut expected, text);
         }
-        Err(ScriptError::unterminated_output(line))
+        let reason = "expected two `----` lines after the output, found the end of the file";
+        Err(ScriptError::new(line, reason))
     }
 }
 

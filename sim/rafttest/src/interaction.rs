@@ -172,7 +172,7 @@ impl Interaction {
             Ok(None) => self.finish_command(None),
             Err(CommandError::Printed(text)) => self.finish_command(Some(&text)),
             Err(CommandError::Fatal(error)) => {
-                let reason = error.reason();
+                let reason = error.reason.to_string();
                 self.failure = Some(error);
                 self.finish_command(Some(&reason));
             }

@@ -13,6 +13,7 @@ use crate::subject_cue::{QuestionKind, SubjectCue};
 use cluster::ClusterConfig;
 use cluster::input::{Input, MessageInput};
 use cluster::view::HostStage;
+use datadriven::Expected;
 use raft_core::NodeId;
 use std::sync::Arc;
 
@@ -114,12 +115,12 @@ pub(super) struct Args<'a> {
 
 impl Args<'_> {
     /// Returns an error that points at the end of the command.
-    pub(super) fn incomplete(&self, expected: impl Into<String>) -> SyntaxError {
+    pub(super) fn incomplete(&self, expected: impl Into<Expected>) -> SyntaxError {
         self.invalid("", expected)
     }
 
     /// Returns an error that points at the argument `name`, or at the end if it was not given.
-    pub(super) fn invalid(&self, name: &str, expected: impl Into<String>) -> SyntaxError {
+    pub(super) fn invalid(&self, name: &str, expected: impl Into<Expected>) -> SyntaxError {
         SyntaxError::new(self.statement.value_offset(name, 0), expected)
     }
 
@@ -130,7 +131,7 @@ impl Args<'_> {
         }
         let offsets = [one, other].map(|name| self.statement.value_offset(name, 0));
         let (first, second) = if offsets[0] < offsets[1] { (one, other) } else { (other, one) };
-        Err(self.invalid(second, format!("`{first}` or `{second}`, not both")))
+        Err(self.invalid(second, Expected::NotBoth(first.into(), second.into())))
     }
 
     pub(super) fn has(&self, name: &str) -> bool {
@@ -226,7 +227,7 @@ impl Args<'_> {
     pub(super) fn predicate(&self, name: &str) -> ParseResult<Predicate> {
         match self.statement.get(name) {
             Some(Value::Predicate(predicate)) => Ok(predicate.clone()),
-            _ => Err(self.incomplete("a condition such as leader == 1")),
+            _ => Err(self.incomplete(Expected::Condition)),
         }
     }
 }

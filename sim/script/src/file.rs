@@ -9,10 +9,11 @@ use super::limits::{MARK_LIMIT, add_repeated_bytes};
 use super::lines::{CommandText, Line, LineStart, Lines, Rewriter};
 use super::scope::{MarkRequirement, MarkUse, Scope};
 use super::spelling;
-use super::statement::{EXPECTED_COMMAND, Statement};
+use super::statement::Statement;
 use super::{Caption, NO_COMMAND, Names, OpenOptions, alias, commands};
 use cluster::sorting::SortWithKey;
 use datadriven::{ERROR_LIMIT, ScriptError};
+use datadriven::{Expected, Reason};
 use std::sync::Arc;
 
 /// The part of a scenario that is known before its steps run.
@@ -226,11 +227,7 @@ impl<'a> Parser<'a> {
             return Ok(());
         }
         let must_be_above = mark.requirement == MarkRequirement::DefinedAbove;
-        let expected = if must_be_above {
-            "a mark defined earlier in the script"
-        } else {
-            "a mark defined in this script"
-        };
+        let expected = if must_be_above { Expected::EarlierMark } else { Expected::Mark };
         let names: Vec<_> = self.marks.iter().map(|name| &**name).collect();
         let error = SyntaxError::new(mark.offset, expected).suggest(&mark.name, &names);
         if must_be_above {
@@ -259,7 +256,7 @@ impl<'a> Parser<'a> {
             }
             if !is_cluster {
                 self.invalid_cluster = true;
-                return Err(SyntaxError::new(0, "`cluster` as the first command"));
+                return Err(SyntaxError::new(0, Expected::ClusterFirst));
             }
             let setup = commands::compile_setup(&args, &self.options)?;
             if self.options.nodes.is_none() {
@@ -311,8 +308,8 @@ impl<'a> Parser<'a> {
                     self.warnings.push(error);
                     continue;
                 }
-                let index = self.errors.partition_point(|other| other.line() < error.line());
-                if self.errors.get(index).map(ScriptError::line) != Some(error.line()) {
+                let index = self.errors.partition_point(|other| other.line < error.line);
+                if self.errors.get(index).map(|it| it.line) != Some(error.line) {
                     self.errors.insert(index, error);
                 }
             }
@@ -337,12 +334,12 @@ fn to_script_error(error: SyntaxError, text: &str, line_starts: &[LineStart]) ->
     let rest = text.get(offset..).unwrap_or("");
     let column = text.get(start..offset).unwrap_or("").chars().count() + 1;
     let found = first_token(rest);
-    if error.expected == EXPECTED_COMMAND {
-        let word = found.unwrap_or_default();
-        return ScriptError::unknown_word(line, &word, error.similar.as_deref())
-            .with_column(column);
-    }
-    ScriptError::unexpected(line, column, &error.text(), found.as_deref())
+    let SyntaxError { expected, similar, .. } = error;
+    let reason = match expected {
+        Expected::Command => Reason::UnknownCommand { word: found.unwrap_or_default(), similar },
+        _ => Reason::Syntax { expected, similar, found },
+    };
+    ScriptError::new(line, reason).with_column(column)
 }
 
 /// Maximum number of characters of a word that an error message quotes.

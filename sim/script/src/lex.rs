@@ -1,5 +1,6 @@
 //! Parses the tokens of a command with winnow: words, numbers, durations, names and quoted strings.
 //! Also quotes strings for output.
+use datadriven::Expected;
 use std::sync::Arc;
 use winnow::LocatingSlice;
 use winnow::Parser;
@@ -15,7 +16,7 @@ pub(super) type TokenStream<'a> = LocatingSlice<&'a str>;
 pub(super) struct SyntaxError {
     /// The byte offset in the command.
     pub(super) offset: usize,
-    pub(super) expected: String,
+    pub(super) expected: Expected,
     /// The known word to suggest, if any.
     pub(super) similar: Option<String>,
 }
@@ -23,18 +24,18 @@ pub(super) struct SyntaxError {
 pub(super) type ParseResult<T> = Result<T, SyntaxError>;
 
 impl SyntaxError {
-    pub(super) fn new(offset: usize, expected: impl Into<String>) -> Self {
+    pub(super) fn new(offset: usize, expected: impl Into<Expected>) -> Self {
         Self { offset, expected: expected.into(), similar: None }
     }
 
     /// Creates an error at the current offset of `input`.
-    pub(super) fn here(input: &TokenStream<'_>, expected: impl Into<String>) -> Self {
+    pub(super) fn here(input: &TokenStream<'_>, expected: impl Into<Expected>) -> Self {
         Self::new(offset(input), expected)
     }
 
     /// Returns the description of what was expected, followed by the suggestion if there is one.
     pub(super) fn text(&self) -> String {
-        datadriven::suggest(&self.expected, self.similar.as_deref())
+        datadriven::suggest(&self.expected.to_string(), self.similar.as_deref())
     }
 
     /// Adds the `known` word that is closest to `written` as a suggestion.
@@ -116,7 +117,7 @@ pub(super) fn name<'a>(input: &mut TokenStream<'a>) -> Option<&'a str> {
 }
 
 /// Parses an unsigned number. `expected` describes the number in error messages.
-pub(super) fn number(input: &mut TokenStream<'_>, expected: &str) -> ParseResult<u64> {
+pub(super) fn number(input: &mut TokenStream<'_>, expected: &Expected) -> ParseResult<u64> {
     let start = offset(input);
     match token(input, &|c| c.is_ascii_digit()).map(str::parse) {
         Some(Ok(number)) => Ok(number),
@@ -127,7 +128,7 @@ pub(super) fn number(input: &mut TokenStream<'_>, expected: &str) -> ParseResult
 
 /// Parses a number that is part of a larger value, for which the caller reports errors.
 pub(super) fn digits(input: &mut TokenStream<'_>) -> Option<u64> {
-    number(input, "").ok()
+    number(input, &"".into()).ok()
 }
 
 /// Parses a unit of time, which can follow a space, and returns its length in milliseconds.
@@ -226,7 +227,7 @@ pub(super) fn quoted(input: &mut TokenStream<'_>) -> ParseResult<Arc<str>> {
             Some('"') => return Ok(text.into()),
             Some('\\') => text.push(escape_sequence(input)?),
             Some(c) => text.push(c),
-            None => return Err(SyntaxError::here(input, "a closing `\"`")),
+            None => return Err(SyntaxError::here(input, Expected::ClosingQuote)),
         }
     }
 }

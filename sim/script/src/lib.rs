@@ -203,7 +203,7 @@ fn open_etcd_script(source: &str, options: &OpenOptions) -> Result<Timeline, Scr
     let directives = datadriven::parse(source, Form::Loose)?;
     match kind_of(&directives) {
         ScriptKind::Scenario => {
-            let (first, expected) = (&directives[0], "`cluster` as the first command");
+            let (first, expected) = (&directives[0], datadriven::Expected::ClusterFirst);
             let found = Some(&*first.command);
             Err(ScriptError::unexpected(first.line, 1, expected, found))
         }

@@ -3,6 +3,7 @@ use super::alias::NODE_PREFIX;
 use super::lex::{self, ParseResult, SyntaxError, TokenStream};
 use super::scope::Scope;
 use super::value::LEADER;
+use datadriven::Expected;
 use raft_core::{MessageType, NodeId};
 
 /// Formats no values as an empty string, one value as itself, and several values in parentheses.
@@ -20,14 +21,12 @@ pub(super) fn parse_message_type(text: &str) -> Option<MessageType> {
     MessageType::ALL.into_iter().find(|kind| kind.to_string().eq_ignore_ascii_case(text))
 }
 
-pub(super) const MESSAGE_TYPE: &str = "a message type such as MsgApp";
-
 /// Parses one message type, or several in parentheses.
 pub(super) fn message_types(input: &mut TokenStream<'_>) -> ParseResult<Vec<MessageType>> {
-    items(input, MESSAGE_TYPE, |offset, text| {
+    items(input, &Expected::MessageType, |offset, text| {
         parse_message_type(text).ok_or_else(|| {
             let names = MessageType::ALL.map(|kind| kind.to_string());
-            SyntaxError::new(offset, MESSAGE_TYPE)
+            SyntaxError::new(offset, Expected::MessageType)
                 .suggest(text, &names.each_ref().map(String::as_str))
         })
     })
@@ -37,7 +36,7 @@ pub(super) fn message_types(input: &mut TokenStream<'_>) -> ParseResult<Vec<Mess
 /// because messages are also sent to members that have no node.
 pub(super) fn node_ids(
     input: &mut TokenStream<'_>,
-    expected: &str,
+    expected: &Expected,
     scope: &Scope,
 ) -> ParseResult<Vec<NodeId>> {
     items(input, expected, |offset, text| {
@@ -58,7 +57,7 @@ pub(super) fn parse_node_id(text: &str) -> Option<NodeId> {
 /// Parses one item, or several in parentheses. `read` receives each item's offset and text.
 pub(super) fn items<T>(
     input: &mut TokenStream<'_>,
-    expected: &str,
+    expected: &Expected,
     read: impl Fn(usize, &str) -> ParseResult<T>,
 ) -> ParseResult<Vec<T>> {
     let one = |input: &mut TokenStream<'_>| {

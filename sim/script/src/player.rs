@@ -19,6 +19,7 @@ use super::subject_cue::SubjectCue;
 use cluster::Cluster;
 use cluster::event::{Event, MachineEvent};
 use cluster::input::Input;
+use datadriven::Reason;
 use datadriven::ScriptError;
 use std::cell::Cell;
 use std::sync::Arc;
@@ -161,7 +162,7 @@ impl Player {
     }
 
     /// Notes that the cluster rejected the current command, and returns the error.
-    fn reject(&mut self, reason: String) -> ScriptError {
+    fn reject(&mut self, reason: impl Into<Reason>) -> ScriptError {
         self.rejected = true;
         self.error(reason)
     }
@@ -181,7 +182,7 @@ impl Player {
             Command::NeedsLeader { statement, nodes } => {
                 let leader = leader(&self.run.timeline.lab().node_summaries()).map(|node| node.id);
                 let leader = leader.ok_or_else(|| {
-                    self.error(format!("`{statement}` is not possible: there is no leader"))
+                    self.error(Reason::NoLeader { command: statement.to_string() })
                 })?;
                 let scope = Scope::new(*nodes);
                 let command = command::compile(&statement.resolve_leader(leader), &scope);
@@ -265,17 +266,17 @@ impl Player {
     }
 
     /// Returns an error at the line of the current command.
-    fn error(&self, reason: impl ToString) -> ScriptError {
-        ScriptError::new(self.line, reason.to_string())
+    fn error(&self, reason: impl Into<Reason>) -> ScriptError {
+        ScriptError::new(self.line, reason)
     }
 
     /// Applies an input to the timeline. Sets `rejected` if the timeline rejects the input, and
     /// `panicked` if the input makes a node panic.
     fn push(&mut self, input: Input) -> Result<(), ScriptError> {
-        if let Err(rejection) = self.run.timeline.push(input.clone()) {
+        if let Err(error) = self.run.timeline.push(input.clone()) {
             let spelled = commands::format_input(&input);
-            let command = self.stepping_command.unwrap_or(&spelled);
-            return Err(self.reject(format!("`{command}` is not possible: {rejection}")));
+            let command = self.stepping_command.unwrap_or(&spelled).to_owned();
+            return Err(self.reject(Reason::Rejected { command, error }));
         }
         let panicked =
             |event: &Event| matches!(event, Event::Machine(MachineEvent::Panicked { .. }));

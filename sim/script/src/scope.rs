@@ -3,6 +3,7 @@ use super::alias::{self, AliasKind, AliasUse, NODE_PREFIX};
 use super::lex::{ParseResult, SyntaxError};
 use super::list::parse_node_id;
 use super::value::LEADER;
+use datadriven::Expected;
 use raft_core::NodeId;
 use std::cell::RefCell;
 use std::sync::Arc;
@@ -49,7 +50,7 @@ impl Scope {
     pub(super) fn check_node(&self, offset: usize, node: NodeId) -> ParseResult<()> {
         match self.nodes {
             Some(count) if node != LEADER && !(1..=count).contains(&node) => {
-                Err(SyntaxError::new(offset, format!("a node from 1 to {count}")))
+                Err(SyntaxError::new(offset, Expected::NodeUpTo(count)))
             }
             _ => Ok(()),
         }

@@ -3,6 +3,7 @@
 use super::command::{Args, Command};
 use super::lex::ParseResult;
 use cluster::input::MAX_LOAD_RATE;
+use datadriven::Expected;
 
 /// Returns `text`, or an empty string on WebAssembly, which does not generate the language
 /// reference and so saves the space.
@@ -64,6 +65,8 @@ pub(super) enum ArgType {
     Range,
     /// A number, with the phrase that describes it in error messages.
     Number(&'static str),
+    /// The size of a cluster.
+    NodeCount,
     /// A size in bytes, or `unlimited`.
     Size,
     /// A fraction of all messages, stored in thousandths.
@@ -109,22 +112,23 @@ pub(super) enum ArgType {
 
 impl ArgType {
     /// Returns the phrase that describes this type in error messages.
-    pub(super) fn expected(self) -> String {
+    pub(super) fn expected(self) -> Expected {
         let text = match self {
-            Self::Node => "a node id or `leader`",
+            Self::Node => return Expected::Node,
             Self::Nodes => "nodes such as 1 or (1,3)",
             Self::Group => "a group of nodes such as (1,2)",
-            Self::Link => "a link such as 1->3",
-            Self::Duration => "a duration such as 500ms or 2s",
+            Self::Link => return Expected::Link,
+            Self::Duration => return Expected::Duration,
             Self::Range => "a range such as 20ms..60ms, or a duration",
             Self::Number(expected) => expected,
+            Self::NodeCount => return Expected::NodeCount,
             Self::Size => "a number of bytes, or unlimited",
-            Self::Fraction => "a fraction such as 5% or 0.05",
+            Self::Fraction => return Expected::Fraction,
             Self::Bool => "true or false",
             Self::Switch => "on or off",
-            Self::Keyword(words) => return one_of(words),
-            Self::MessageTypes => super::list::MESSAGE_TYPE,
-            Self::Pair => "a key and its value, such as x=1",
+            Self::Keyword(words) => return Expected::OneOf(words.to_vec()),
+            Self::MessageTypes => return Expected::MessageType,
+            Self::Pair => return Expected::Pair,
             Self::Key => "a key such as x",
             Self::Value => "a value such as 1",
             Self::Payload => "a command such as x=1",
@@ -137,21 +141,22 @@ impl ArgType {
             Self::Rate => {
                 return format!(
                     "a whole number of writes per second, from 1/s to {MAX_LOAD_RATE}/s, or off"
-                );
+                )
+                .into();
             }
             Self::Snapshots => "EVERY/KEEP such as 100/10, or off",
             Self::Rules => {
-                return format!("rules such as ({})", cluster::rule::NAMES[..2].join(","));
+                return format!("rules such as ({})", cluster::rule::NAMES[..2].join(",")).into();
             }
             Self::Change => {
                 "a membership change such as v4 (add voter), l4 (add learner) or r4 (remove)"
             }
-            Self::Predicate => "a condition such as leader == 1",
+            Self::Predicate => return Expected::Condition,
             Self::Expression | Self::Answer => "an expression such as term(1)",
             Self::Command => "a command such as put 1 x={n}",
             Self::Flag => "nothing",
         };
-        text.to_string()
+        text.into()
     }
 
     /// Returns the placeholder for this type in a synopsis, such as `NODE`.
@@ -163,7 +168,7 @@ impl ArgType {
             Self::Link => "FROM->TO",
             Self::Duration => "DURATION",
             Self::Range => "RANGE",
-            Self::Number(_) => "NUMBER",
+            Self::Number(_) | Self::NodeCount => "NUMBER",
             Self::Size => "BYTES",
             Self::Fraction => "FRACTION",
             Self::Bool => "true|false",
@@ -188,15 +193,6 @@ impl ArgType {
             Self::Flag => "",
         };
         text.to_string()
-    }
-}
-
-/// Formats alternatives as `a, b or c`.
-pub(super) fn one_of(words: &[&str]) -> String {
-    match words {
-        [] => "nothing".to_string(),
-        [one] => one.to_string(),
-        [most @ .., last] => format!("{} or {last}", most.join(", ")),
     }
 }
 

@@ -3,8 +3,9 @@ use super::commands;
 use super::lex::{self, ParseResult, SyntaxError, TokenStream};
 use super::list::parse_node_id;
 use super::scope::Scope;
-use super::spec::{ArgSpec, ArgSyntax, ArgType, CommandSpec, one_of};
+use super::spec::{ArgSpec, ArgSyntax, ArgType, CommandSpec};
 use super::value::{self, Value};
+use datadriven::Expected;
 use raft_core::NodeId;
 use std::fmt;
 
@@ -31,7 +32,7 @@ impl Statement {
     pub(super) fn parse(input: &mut TokenStream<'_>, scope: &Scope) -> ParseResult<Self> {
         lex::skip_whitespace(input);
         let offset = lex::offset(input);
-        let name = lex::word(input).ok_or_else(|| SyntaxError::new(offset, EXPECTED_COMMAND))?;
+        let name = lex::word(input).ok_or_else(|| SyntaxError::new(offset, Expected::Command))?;
         let spec = commands::find(name).ok_or_else(|| unknown_command(offset, name))?;
         let mut statement = Self {
             spec,
@@ -49,7 +50,7 @@ impl Statement {
         }
         let missing = statement.missing_args().find(|(_, arg)| !arg.optional);
         let expected = match missing {
-            Some((_, arg)) if arg.syntax == ArgSyntax::Named => arg.usage(),
+            Some((_, arg)) if arg.syntax == ArgSyntax::Named => arg.usage().into(),
             Some((_, arg)) => arg.kind.expected(),
             None => return Ok(statement),
         };
@@ -155,7 +156,7 @@ impl Statement {
             _ => return Ok(None),
         }
         if !self.values[index].is_empty() {
-            return Err(SyntaxError::new(offset, format!("`{word}` only once")));
+            return Err(SyntaxError::new(offset, Expected::OnlyOnce(word.to_owned())));
         }
         *input = ahead;
         Ok(Some(index))
@@ -170,17 +171,17 @@ impl Statement {
         if has_only_node && parse_node_id(written).is_some() {
             SyntaxError::new(offset, value::ONE_NODE)
         } else if names.is_empty() {
-            SyntaxError::new(offset, "the end of the command")
+            SyntaxError::new(offset, Expected::EndOfCommand)
         } else {
-            SyntaxError::new(offset, one_of(&names)).suggest(written, &names)
+            SyntaxError::new(offset, Expected::OneOf(names.clone())).suggest(written, &names)
         }
     }
 }
 
 fn unknown_command(offset: usize, name: &str) -> SyntaxError {
     let expected = match name {
-        super::SEPARATOR => "a command (scenarios have no recorded output)".to_string(),
-        _ => EXPECTED_COMMAND.to_string(),
+        super::SEPARATOR => "a command (scenarios have no recorded output)".into(),
+        _ => Expected::Command,
     };
     let names: Vec<_> = commands::all().map(|spec| spec.name).collect();
     let mut error = SyntaxError::new(offset, expected).suggest(name, &names);
@@ -200,9 +201,6 @@ fn equivalent_of_etcd_command(name: &str) -> Option<&'static str> {
         _ => None,
     }
 }
-
-/// The `expected` text of an unknown-command error, by which the `file` module recognizes it.
-pub(super) const EXPECTED_COMMAND: &str = "a command";
 
 /// Formats the canonical text, which omits the offsets.
 impl fmt::Debug for Statement {

@@ -158,10 +158,7 @@ mod tests {
         ] {
             let source = format!("cluster clock=off\ncampaign 1\nstabilize\n{command}");
             let error = &crate::play(&source, &OpenOptions::default()).expect_err(command)[0];
-            assert!(
-                error.line() == 4 && error.to_string().contains(expected),
-                "{command}: {error}"
-            );
+            assert!(error.line == 4 && error.to_string().contains(expected), "{command}: {error}");
         }
     }
 }

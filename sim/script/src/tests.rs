@@ -149,10 +149,10 @@ fn play_commands_continues_an_existing_timeline() {
     assert_eq!(timeline.len(), before + 2);
     let (timeline, result) = play_commands(timeline, "crash 1\n\ncrash 9");
     let errors = result.expect_err("there is no n9");
-    assert_eq!(errors[0].line(), 3);
+    assert_eq!(errors[0].line, 3);
     assert_eq!(timeline.len(), before + 2, "nothing runs after a parse error");
     let (timeline, result) = play_commands(timeline, "crash 2\ncrash 3");
-    assert_eq!(result.expect_err("n3 is down").remove(0).line(), 2);
+    assert_eq!(result.expect_err("n3 is down").remove(0).line, 2);
     assert_eq!(timeline.len(), before + 3);
     let script = open_ok("add-nodes 1 voters=(1)\n----\n");
     assert!(play_commands(script, "crash 1").1.is_err());

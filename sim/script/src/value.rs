@@ -8,6 +8,7 @@ use super::spec::ArgType;
 use cluster::input::MAX_LOAD_RATE;
 use cluster::rule::{NAMES, Rule};
 use cluster::units;
+use datadriven::Expected;
 use raft_core::raftpb::{conf_changes_from_str, conf_changes_to_string};
 use raft_core::{ConfChangeSingle, MessageType, NO_LIMIT, NodeId};
 use std::fmt;
@@ -118,7 +119,7 @@ fn parse_unterminated(
 ) -> ParseResult<Value> {
     let expected = kind.expected();
     let offset = lex::offset(input);
-    let invalid = || SyntaxError::new(offset, &*expected);
+    let invalid = || SyntaxError::new(offset, &expected);
     let one_of = |input: &mut TokenStream<'_>, words: &[&'static str]| {
         let written = lex::item(input).ok_or_else(invalid)?;
         let original = scope.resolve_alias(AliasKind::Keyword, offset, written);
@@ -144,7 +145,7 @@ fn parse_unterminated(
             scope.check_node(offset, from)?;
             scope.check_node(end, to)?;
             if from == to {
-                return Err(SyntaxError::new(end, "two different nodes"));
+                return Err(SyntaxError::new(end, Expected::TwoNodes));
             }
             Value::Link(from, to)
         }
@@ -153,7 +154,7 @@ fn parse_unterminated(
             let (from, to) = lex::range(input).ok_or_else(invalid)?;
             Value::Range(from, to)
         }
-        ArgType::Number(_) => Value::Number(lex::number(input, &expected)?),
+        ArgType::Number(_) | ArgType::NodeCount => Value::Number(lex::number(input, &expected)?),
         ArgType::Size if lex::take(input, "unlimited") => Value::Size(NO_LIMIT),
         ArgType::Size => Value::Size(lex::number(input, &expected)?),
         ArgType::Fraction => Value::Fraction(lex::fraction(input).ok_or_else(invalid)?),
@@ -173,7 +174,7 @@ fn parse_unterminated(
         ArgType::Snapshots if lex::take(input, "off") => Value::Snapshots(0, 0),
         ArgType::Snapshots => parse_snapshots(input).ok_or_else(invalid)?,
         ArgType::Rules => Value::Rules(list::items(input, &expected, |offset, text| {
-            text.parse().map_err(|_| SyntaxError::new(offset, &*expected).suggest(text, &NAMES))
+            text.parse().map_err(|_| SyntaxError::new(offset, &expected).suggest(text, &NAMES))
         })?),
         ArgType::Change => {
             let word = lex::word(input).ok_or_else(invalid)?;
@@ -204,7 +205,7 @@ fn parse_node(input: &mut TokenStream<'_>, scope: &Scope) -> Option<NodeId> {
 }
 
 /// Parses `x=1`, `x="a b"`, `"a b"=1` or `"x=a b"`.
-fn parse_pair(input: &mut TokenStream<'_>, expected: &str) -> ParseResult<Value> {
+fn parse_pair(input: &mut TokenStream<'_>, expected: &Expected) -> ParseResult<Value> {
     let offset = lex::offset(input);
     let first = parse_text(input, expected, "=")?;
     if !lex::take(input, "=") {
@@ -218,7 +219,7 @@ fn parse_pair(input: &mut TokenStream<'_>, expected: &str) -> ParseResult<Value>
 
 /// Parses `x=1`, `"x=a b"` or `x="a b"`. Quotes within a single word are part of the command, as in
 /// released scripts.
-fn parse_payload(input: &mut TokenStream<'_>, expected: &str) -> ParseResult<Arc<str>> {
+fn parse_payload(input: &mut TokenStream<'_>, expected: &Expected) -> ParseResult<Arc<str>> {
     let (mut after_word, mut after_pair) = (*input, *input);
     lex::word(&mut after_word);
     if !input.starts_with('"')
@@ -275,7 +276,11 @@ fn parse_bool(input: &mut TokenStream<'_>) -> Option<bool> {
 
 /// Parses a quoted string, or an unquoted string up to whitespace or a character in `ends`. An
 /// unquoted string must not contain a placeholder such as `{n}`.
-fn parse_text(input: &mut TokenStream<'_>, expected: &str, ends: &str) -> ParseResult<Arc<str>> {
+fn parse_text(
+    input: &mut TokenStream<'_>,
+    expected: &Expected,
+    ends: &str,
+) -> ParseResult<Arc<str>> {
     if input.starts_with('"') {
         return lex::quoted(input);
     }

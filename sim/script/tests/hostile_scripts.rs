@@ -156,5 +156,5 @@ fn a_member_with_the_id_of_a_storage_thread_stops_the_script() {
     let script = "add-nodes 1 voters=(1,18446744073709551615) index=2\n----\n\n\
                   campaign 1\n----\n\nstabilize\n----\n";
     let error = script::rewrite(script, Default::default()).expect_err("the script should fail");
-    assert_eq!(error.reason(), "node 1 sends a MsgVote to a storage thread");
+    assert_eq!(error.reason.to_string(), "node 1 sends a MsgVote to a storage thread");
 }

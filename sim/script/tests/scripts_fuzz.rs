@@ -80,7 +80,7 @@ proptest! {
     fn any_text_gives_commands_or_an_error(text in text()) {
         for form in [Form::Strict, Form::Loose] {
             if let Err(error) = Script::parse(&text, form) {
-                prop_assert!(error.line() >= 1);
+                prop_assert!(error.line >= 1);
             }
         }
     }
@@ -100,7 +100,7 @@ proptest! {
             Err(errors) => {
                 let lines = text.lines().count();
                 prop_assert!(!errors.is_empty());
-                prop_assert!(errors.iter().all(|error| (1..=lines).contains(&error.line())));
+                prop_assert!(errors.iter().all(|error| (1..=lines).contains(&error.line)));
                 prop_assert!(play(&text, &OpenOptions::default()).is_err());
             }
         }
@@ -120,8 +120,8 @@ proptest! {
     fn any_text_opens_or_is_rejected(text in text()) {
         // Opening is fast, because the clock is off or each `run` is bounded.
         if let Err(error) = open(&text, &OpenOptions::default()) {
-            prop_assert!(error.line() >= 1);
-            prop_assert!(!error.reason().is_empty());
+            prop_assert!(error.line >= 1);
+            prop_assert!(!error.reason.to_string().is_empty());
         }
     }
 }

@@ -13,9 +13,8 @@ use trace::recording::Recording;
 use trace::{Record, RecordKind, Trace, jsonl};
 
 fn open_trace(text: &str, name: &str) -> Recording {
-    Recording::open(text).unwrap_or_else(|errors| {
-        panic!("{name}: {}\n{}", errors[0], excerpt(text, errors[0].line()))
-    })
+    Recording::open(text)
+        .unwrap_or_else(|errors| panic!("{name}: {}\n{}", errors[0], excerpt(text, errors[0].line)))
 }
 
 /// Returns the 40 lines that end at `line`, for failure messages.

@@ -290,7 +290,7 @@ impl Reader {
         };
         let runs = self.merge_runs(&mut parsed).map_err(|error| vec![error])?;
         parsed.trace.nodes = runs[0].nodes.clone();
-        parsed.remarks.sort_with_key(ScriptError::line);
+        parsed.remarks.sort_with_key(|it| it.line);
         Ok((parsed, runs))
     }
 

@@ -27,8 +27,8 @@ pub(super) fn check(kind: Kind, script: &Path) -> Result<String, CliError> {
     // The report already has the errors of a script that does not run.
     if let Ok(run) = lesson::run(&source) {
         for error in quotes::errors(&source, &run) {
-            let (file, message) = (kind.script().to_owned(), error.reason().to_owned());
-            report.problems.push(lesson::Problem { file, line: error.line(), message });
+            let (file, message) = (kind.script().to_owned(), error.reason.to_string());
+            report.problems.push(lesson::Problem { file, line: error.line, message });
         }
         if let Some(warning) = unchecked_warning(&run) {
             eprintln!("{}: {warning}", files::name(script));

@@ -134,7 +134,8 @@ fn check_views(sources: &[(String, String)], report: &mut Report) {
 /// Runs the script and reports its errors and warnings. The run continues after a failed command,
 /// so that the texts can still be compared with it. Returns `None` if the script does not parse.
 fn check_run(kind: Kind, script: &str, view: Option<View>, report: &mut Report) -> Option<Run> {
-    let problem = |error: &ScriptError| Problem::new(kind.script(), error.line(), error.reason());
+    let problem =
+        |error: &ScriptError| Problem::new(kind.script(), error.line, error.reason.to_string());
     match run(script) {
         Ok(run) => {
             let remarks = run.remarks.iter().chain(&run.departures);

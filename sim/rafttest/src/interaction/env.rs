@@ -123,7 +123,14 @@ impl Env {
         let nodes = self.nodes.len();
         match usize::try_from(id) {
             Ok(id) if (1..=nodes).contains(&id) => Ok(id - 1),
-            _ => Err(CommandError::Fatal(ScriptError::unknown_node(self.line, id, nodes))),
+            _ if nodes == 0 => {
+                Err(self
+                    .fatal_error(format!("there is no node {id}: no nodes have been added yet")))
+            }
+            _ => {
+                Err(self
+                    .fatal_error(format!("there is no node {id}: the node ids are 1 to {nodes}")))
+            }
         }
     }
 

@@ -120,7 +120,8 @@ fn compile_answer(args: &Args<'_>, keyword: &str, options: &[String]) -> ParseRe
     Expression::parse_tokens(&mut TokenStream::new(&text), args.scope).map_err(|mut error| {
         error.offset += offset;
         if !options.is_empty() {
-            error.expected = format!("one of the options ({}) or an expression", options.join(","));
+            error.expected =
+                format!("one of the options ({}) or an expression", options.join(",")).into();
         }
         error
     })

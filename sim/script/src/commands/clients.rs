@@ -6,6 +6,7 @@ use crate::spec::{ArgSyntax, ArgType, CommandSpec};
 use crate::value::Value;
 use crate::{keywords, lex};
 use cluster::input::{Input, NodeInput, PROPOSAL_LIMIT, ReadMode, Request};
+use datadriven::Expected;
 use raft_core::ConfChangeV2;
 
 const READ_MODES: ArgType = ArgType::Keyword(&["index", "lease", "local"]);
@@ -129,7 +130,7 @@ fn compile_propose(args: &Args<'_>) -> ParseResult<Command> {
 
 fn compile_load(args: &Args<'_>) -> ParseResult<Command> {
     match (args.number("rate").unwrap_or(0), args.number("node")) {
-        (0, Some(_)) => Err(args.invalid("node", "the end of the command")),
+        (0, Some(_)) => Err(args.invalid("node", Expected::EndOfCommand)),
         (rate, node) => single_input(Input::load(rate, node)),
     }
 }

@@ -7,6 +7,7 @@ use crate::spec::{ArgSpec, ArgType, CommandSpec};
 use cluster::input::{Input, LinkSettings, Setting};
 use cluster::rule;
 use cluster::{ClusterConfig, ClusterError, HostKind, MAX_NODES, SimulatorVersion};
+use datadriven::Expected;
 use raft_core::{ConfigError, NodeId};
 
 /// The keywords for `ProbeStrategy`, in the order of its variants.
@@ -63,7 +64,7 @@ pub(super) const REORDER: ArgSpec = named("reorder", ArgType::Bool, "false")
 
 pub(super) const CLUSTER: &[ArgSpec] = &[
     named("voters", ArgType::Nodes, "(1,2,3)").describe("the voting members"),
-    named("nodes", ArgType::Number("a number of nodes"), "the number of members").describe(
+    named("nodes", ArgType::NodeCount, "the number of members").describe(
         "the number of nodes. Without `voters`, all nodes except learners vote. With `voters`, \
          unlisted nodes start outside the configuration",
     ),
@@ -263,21 +264,18 @@ pub(crate) fn check_config(args: &Args<'_>, config: &ClusterConfig) -> ParseResu
     let Err(error) = config.validate() else {
         return Ok(());
     };
-    let fail_at_first_given =
-        |names: &[&str], expected: &str| match names.iter().find(|name| args.has(name)) {
-            Some(name) => Err(args.invalid(name, expected)),
-            None => Ok(()),
-        };
     match error {
         ClusterError::NodeCount { .. } => fail_at_first_given(
+            args,
             &["nodes", "voters", "learners"],
-            &format!("1 to {MAX_NODES} nodes"),
+            Expected::NodeCountUpTo(MAX_NODES),
         ),
         ClusterError::NodeIds { .. } => fail_at_first_given(
+            args,
             &["voters", "learners"],
             "`voters` and `learners` that together list the nodes 1 to N without gaps",
         ),
-        ClusterError::NoVoter => fail_at_first_given(&["learners"], "at least one voter"),
+        ClusterError::NoVoter => fail_at_first_given(args, &["learners"], "at least one voter"),
         ClusterError::Number { name, allowed, .. } => {
             let argument = match name {
                 "client timeout" => "client-timeout",
@@ -286,20 +284,33 @@ pub(crate) fn check_config(args: &Args<'_>, config: &ClusterConfig) -> ParseResu
                 name => name,
             };
             let (min, max) = allowed;
-            fail_at_first_given(&[argument], &format!("{name} from {min} to {max}"))
+            fail_at_first_given(args, &[argument], format!("{name} from {min} to {max}"))
         }
         ClusterError::Range { name, allowed, .. } => {
             let (min, max) = allowed;
-            fail_at_first_given(&[name], &format!("{name} from {min}ms to {max}ms"))
+            fail_at_first_given(args, &[name], format!("{name} from {min}ms to {max}ms"))
         }
         ClusterError::Raft(ConfigError::LeaseWithoutCheckQuorum) => {
-            fail_at_first_given(&["lease-reads"], "checkquorum=true with lease-reads=true")
+            fail_at_first_given(args, &["lease-reads"], "checkquorum=true with lease-reads=true")
         }
         ClusterError::Raft(ConfigError::MaxInflightBytes) => fail_at_first_given(
+            args,
             &["max-inflight-bytes"],
             "at least `max-size-per-msg`, which is unlimited unless it is set",
         ),
         ClusterError::Raft(_) => Ok(()),
+    }
+}
+
+/// Fails at the first of the arguments `names` that is given, if there is one.
+fn fail_at_first_given(
+    args: &Args<'_>,
+    names: &[&str],
+    expected: impl Into<Expected>,
+) -> ParseResult<()> {
+    match names.iter().find(|name| args.has(name)) {
+        Some(name) => Err(args.invalid(name, expected)),
+        None => Ok(()),
     }
 }
 
@@ -384,7 +395,7 @@ fn compile_set(args: &Args<'_>) -> ParseResult<Command> {
         *enables.ok_or_else(missing)? = Input::AsyncWrites { group_commit };
     }
     if inputs.is_empty() {
-        Err(args.incomplete("a setting such as prevote=true"))
+        Err(args.incomplete(Expected::Setting))
     } else {
         Ok(Command::Inputs { inputs, times: 1 })
     }

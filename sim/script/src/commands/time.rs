@@ -9,6 +9,7 @@ use crate::spec::{ArgSyntax, ArgType, CommandSpec};
 use crate::statement::Statement;
 use crate::value::Value;
 use cluster::input::Input;
+use datadriven::Expected;
 use std::collections::BTreeSet;
 
 /// The default timeout of `run until`, in milliseconds of virtual time.
@@ -89,9 +90,7 @@ fn compile_run(args: &Args<'_>) -> ParseResult<Command> {
         (None, Ok(until)) => {
             Ok(Command::RunUntil { condition: until, max_ms: max.unwrap_or(DEFAULT_MAX_MS) })
         }
-        (None, Err(_)) => {
-            Err(args.incomplete("a duration such as 500ms or 2s, or `until` and a condition"))
-        }
+        (None, Err(_)) => Err(args.incomplete(Expected::DurationOrUntil)),
     }
 }
 
@@ -102,7 +101,7 @@ fn compile_repeat(args: &Args<'_>) -> ParseResult<Command> {
         return Err(args.incomplete("a command"));
     };
     if !(1..=REPEAT_LIMIT).contains(&times) {
-        return Err(args.invalid("times", format!("a count from 1 to {REPEAT_LIMIT}")));
+        return Err(args.invalid("times", Expected::CountUpTo(REPEAT_LIMIT)));
     }
     // Pad the template so that its offsets are also offsets in the whole line.
     let start = args.statement.value_offset("do", 0);
@@ -154,7 +153,7 @@ fn compile_iteration(args: &Args<'_>, template: &str, n: u64) -> ParseResult<Com
     command.map_err(|error| SyntaxError {
         offset: template_offset(template, &n, error.offset),
         expected: if template.contains(ITERATION_PLACEHOLDER) {
-            format!("{} in `{}`", error.expected, text.trim())
+            Expected::InIteration(Box::new(error.expected), text.trim().to_owned())
         } else {
             error.expected
         },

@@ -4,6 +4,7 @@ use crate::predicate::Predicate;
 use crate::run::Expectation;
 use cluster::input::Input;
 use cluster::units;
+use datadriven::Reason;
 use datadriven::ScriptError;
 
 impl Player {
@@ -45,12 +46,16 @@ impl Player {
         while !self.holds(condition) {
             let next = self.run.timeline.lab().peek();
             if next.is_none_or(|next| next > end) {
-                let within = match next {
-                    Some(_) => format!("within {max_ms} ms"),
-                    None => "and no more events are scheduled (is the clock off?)".to_string(),
-                };
-                let unmet = self.describe_unmet(condition);
-                return Err(self.error(format!("`{condition}` was not reached {within}: {unmet}")));
+                let (unmet, condition) = (self.describe_unmet(condition), condition.to_string());
+                return Err(match next {
+                    Some(_) => {
+                        self.error(Reason::NotReached { condition, within_ms: max_ms, unmet })
+                    }
+                    None => self.error(format!(
+                        "`{condition}` was not reached and no more events are scheduled (is the \
+                         clock off?): {unmet}"
+                    )),
+                });
             }
             self.push(Input::Next)?;
         }
@@ -87,11 +92,8 @@ impl Player {
         }
         if !self.holds(&resolved) {
             let readings = resolved.readings(timeline.lab(), timeline.names());
-            return Err(ScriptError::expectation_failed(
-                self.line,
-                condition.to_string(),
-                readings,
-            ));
+            let condition = condition.to_string();
+            return Err(self.error(Reason::DoesNotHold { condition, readings }));
         }
         self.run.expectations.push(Expectation {
             line: self.line,

@@ -9,9 +9,8 @@ use crate::list;
 use crate::pattern::Pattern;
 use crate::scope::{MarkRequirement, Scope};
 use cluster::invariants;
+use datadriven::Expected;
 use std::sync::Arc;
-
-const CONDITION: &str = "a condition such as up(1) or committed(1) >= 5";
 
 /// Resolves a boolean expression. A node or a list of nodes is converted to an existence test.
 pub(super) fn condition(syntax: &Syntax, scope: &Scope) -> ParseResult<Expr> {
@@ -21,7 +20,11 @@ pub(super) fn condition(syntax: &Syntax, scope: &Scope) -> ParseResult<Expr> {
         Type::Node | Type::Nodes => Ok(Expr::Exists(Box::new(expr))),
         _ => Err(SyntaxError::new(
             syntax.offset,
-            format!("{CONDITION} (compare this value with {})", kind.expected()),
+            format!(
+                "{} (compare this value with {})",
+                Expected::ConditionWithFunction,
+                kind.expected()
+            ),
         )),
     }
 }
@@ -215,7 +218,7 @@ fn find_function(offset: usize, name: &str) -> ParseResult<&'static Function> {
     Err(if after_minus.any(|c| c.is_ascii_digit()) {
         SyntaxError::new(offset, "spaces around `-`")
     } else {
-        SyntaxError::new(offset, CONDITION).suggest(name, &names)
+        SyntaxError::new(offset, Expected::ConditionWithFunction).suggest(name, &names)
     })
 }
 
@@ -363,7 +366,7 @@ fn add_message_filter(pattern: &mut Pattern, arg: &SyntaxArg, scope: &Scope) -> 
         values.iter().map(node).collect::<ParseResult<_>>()
     };
     let kind = |(offset, text): &(usize, String)| {
-        let expected = || SyntaxError::new(*offset, list::MESSAGE_TYPE);
+        let expected = || SyntaxError::new(*offset, Expected::MessageType);
         list::parse_message_type(text).ok_or_else(expected)
     };
     match &**key {

@@ -2,6 +2,7 @@
 use super::{Op, Sign};
 use crate::lex::{self, ParseResult, SyntaxError, TokenStream};
 use crate::list;
+use datadriven::Expected;
 use std::cmp::Ordering::{Equal, Greater, Less};
 use std::sync::Arc;
 
@@ -158,7 +159,7 @@ fn parse_not_or_comparison(input: &mut TokenStream<'_>, depth: usize) -> ParseRe
         }
     }
     if take_operator(input, "=") {
-        return Err(SyntaxError::new(lex::offset(input) - 1, "`==` to compare"));
+        return Err(SyntaxError::new(lex::offset(input) - 1, Expected::DoubleEquals));
     }
     Ok(left)
 }
@@ -192,7 +193,7 @@ fn parse_primary(input: &mut TokenStream<'_>, depth: usize) -> ParseResult<Synta
         Some('"') => SyntaxKind::Text(lex::quoted(input)?),
         Some('0'..='9') => parse_number_or_time(input)?,
         Some(c) if c.is_alphabetic() => parse_name_or_call(input, depth)?,
-        _ => return Err(SyntaxError::new(offset, "a condition such as leader == 1")),
+        _ => return Err(SyntaxError::new(offset, Expected::Condition)),
     };
     Ok(kind.located_at(offset))
 }
@@ -204,7 +205,7 @@ fn parse_number_or_time(input: &mut TokenStream<'_>) -> ParseResult<SyntaxKind> 
         *input = ahead;
         return Ok(SyntaxKind::Time(ms));
     }
-    let number = lex::number(input, "a number")?;
+    let number = lex::number(input, &"a number".into())?;
     match input.chars().next() {
         Some(c) if c.is_alphanumeric() => {
             Err(SyntaxError::new(offset, "a number, or a time such as 500ms or 2s"))
@@ -270,7 +271,8 @@ fn parse_argument(input: &mut TokenStream<'_>, depth: usize) -> ParseResult<Synt
         && !ahead.starts_with('=')
     {
         *input = ahead;
-        let values = list::items(input, "a value", |offset, text| Ok((offset, text.to_string())))?;
+        let values =
+            list::items(input, &"a value".into(), |offset, text| Ok((offset, text.to_string())))?;
         return Ok(SyntaxArg::Named { offset, key: key.into(), values });
     }
     parse_expression(input, depth).map(SyntaxArg::Expr)

@@ -41,7 +41,7 @@ fn prose_after_a_backslash_stays_a_comment_with_a_warning() {
     let source = format!("{START}campaign 1 # one\\\ntwo\\\nthree\nmark end\n");
     let run = play_ok(&source);
     assert_eq!(&*run.captions[0].text, "one two three");
-    let warned: Vec<_> = run.remarks.iter().map(ScriptError::line).collect();
+    let warned: Vec<_> = run.remarks.iter().map(|it| it.line).collect();
     assert_eq!(warned, [3]);
     let formatted = format!("{START}# one two three\ncampaign 1\nmark end\n");
     assert_eq!(format(&source), Ok(formatted));

@@ -25,16 +25,3 @@ fn forward_marks_quoted_braces_and_recorded_errors_are_accepted() {
 fn an_empty_script_is_an_error() {
     assert_eq!(first_error(""), "line 1: the script contains no commands");
 }
-
-#[test]
-#[expect(deprecated, reason = "programs written against an earlier release match on variants")]
-fn errors_have_the_variant_that_describes_them() {
-    use ScriptError::{Argument, Failed, Form, Unexpected, UnknownCommand, UnknownWord};
-    let error = |source| open(source, &OpenOptions::default()).unwrap_err();
-    assert!(matches!(error("add-nodes =1"), Form(_)));
-    assert!(matches!(error("fly"), UnknownCommand { line: 1, .. }));
-    assert!(matches!(error("cluster\nfly"), UnknownWord { line: 2, .. }));
-    assert!(matches!(error("cluster\ncrash x"), Argument { column: 7, .. }));
-    assert!(matches!(error("cluster\nexpect leader"), Unexpected { .. }));
-    assert!(matches!(error("cluster\ncrash 1\ncrash 1"), Failed { .. }));
-}

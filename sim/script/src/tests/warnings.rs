@@ -52,14 +52,14 @@ fn a_run_continues_after_a_panic() {
     let source = "cluster nodes=1 clock=off\ncampaign 1\nstabilize\npropose-conf-change 1 r1\nstabilize\npropose 1 x=1\n";
     let run = play(source, &OpenOptions::default()).expect("the script should run to its end");
     assert!(!run.timeline.lab().nodes()[0].up);
-    let departures: Vec<_> = run.departures.iter().map(ScriptError::line).collect();
+    let departures: Vec<_> = run.departures.iter().map(|it| it.line).collect();
     assert_eq!((departures, run.remarks), (vec![6], Vec::new()));
 
     let expects = format!("{source}expect up(1)\nrestart 1\nmark end\n");
     let errors = play(&expects, &OpenOptions::default()).expect_err("the expectation should fail");
-    assert_eq!(errors[0].line(), 7);
+    assert_eq!(errors[0].line, 7);
     let run = play_lenient(&expects).expect("the script should parse");
-    let departures: Vec<_> = run.departures.iter().map(ScriptError::line).collect();
+    let departures: Vec<_> = run.departures.iter().map(|it| it.line).collect();
     assert_eq!(departures, [6, 7]);
     assert!(run.timeline.named("end").is_some());
 
@@ -68,7 +68,7 @@ fn a_run_continues_after_a_panic() {
         open_ok("cluster nodes=1 clock=off\ncampaign 1\nstabilize\n"),
         "propose-conf-change 1 r1\nstabilize\npropose 1 x=1\n",
     );
-    assert_eq!(result.expect_err("the proposal should be rejected")[0].line(), 3);
+    assert_eq!(result.expect_err("the proposal should be rejected")[0].line, 3);
 
     let crashed = first_error("cluster clock=off\ncrash 1\npropose 1 x=1\n");
     assert!(crashed.contains("`propose 1 x=1` is not possible"));

@@ -282,7 +282,7 @@ impl Oddities {
             let reason = "every node is back in term 0; add a header line if a new run starts here";
             warnings.push(ScriptError::new(line, reason.to_owned()));
         }
-        warnings.sort_with_key(ScriptError::line);
+        warnings.sort_with_key(|it| it.line);
     }
 }
 

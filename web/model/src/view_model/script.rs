@@ -170,7 +170,7 @@ pub fn panel(scene: Scene, view: &ViewState) -> ScriptPanelVm {
         puzzle_url: super::puzzle::draft_url(scene, view),
         link_url: None,
         can_restore,
-        lines: error.map_or_else(Vec::new, |error| lines_around(text, error.line())),
+        lines: error.map_or_else(Vec::new, |error| lines_around(text, error.line)),
         problem: error.map(|error| describe_error(scene, error)),
     }
 }
@@ -193,13 +193,13 @@ fn on_this_site(link: &str, app_url: &str) -> Option<String> {
 }
 
 fn describe_error(scene: Scene, error: &ScriptError) -> String {
-    let (line, column) = (error.line(), error.column().unwrap_or(0));
+    let (line, column) = (error.line, error.column.unwrap_or(0));
     let key = match (line, column) {
         (0, _) => keys::SCRIPT_PROBLEM,
         (_, 0) => keys::SCRIPT_PROBLEM_LINE,
         _ => keys::SCRIPT_PROBLEM_COLUMN,
     };
-    let args = args![line, column, message = error.reason()];
+    let args = args![line, column, message = error.reason];
     scene.fill(key, args)
 }
 

@@ -74,7 +74,7 @@ pub fn trace(scene: Scene) -> Option<TraceVm> {
     });
     let mut notes = scope_notes(scene, recording);
     for warning in recording.warnings().iter().take(MAX_FINDINGS) {
-        notes.push(format!("{}: {}", location(warning.line()), warning.reason()));
+        notes.push(format!("{}: {}", location(warning.line), warning.reason));
     }
     let tone = match recording.liveness() {
         _ if !findings.is_empty() || recording.has_likely_typos() => Tone::Bad,
@@ -261,7 +261,7 @@ mod tests {
         assert_eq!(store.view.panel, Some(Panel::Script));
         assert!(store.lab() == &before);
         let problem = store.view.script.error.expect("it cannot be played");
-        assert_eq!(problem.line(), 14);
-        assert!(problem.reason().contains("found \"King\""), "{problem}");
+        assert_eq!(problem.line, 14);
+        assert!(problem.reason.to_string().contains("found \"King\""), "{problem}");
     }
 }

@@ -97,7 +97,7 @@ fn an_invalid_script_shows_its_line_and_keeps_the_run() {
     store.reduce(View::Open(Panel::Script));
     store.open_script_text("cluster nodes=3\n\nfly to the moon\n");
     let error = store.view.script.error.as_ref();
-    assert_eq!(error.map(|error| error.line()), Some(3));
+    assert_eq!(error.map(|error| error.line), Some(3));
     assert_eq!(store.view.panel, Some(Panel::Script));
     assert_eq!(store.position(), position);
 }
