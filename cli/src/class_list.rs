@@ -2,7 +2,6 @@
 mod attempts;
 mod cells;
 mod columns;
-mod encoding;
 mod identifiers;
 mod identity;
 mod link_columns;
@@ -21,7 +20,6 @@ mod table;
 mod tests;
 mod time;
 mod time_columns;
-mod western;
 
 use crate::files::{self, PathError};
 use cells::Cell;
@@ -131,12 +129,7 @@ impl Warning {
 
 /// Reads the students in a file. Passes a warning for each doubtful guess to `warn`.
 pub(crate) fn read(file: &Path, mut warn: impl FnMut(String)) -> Result<ClassList, PathError> {
-    let mut bytes = files::read_bytes(file)?;
-    let legacy = encoding::detect_legacy(&bytes);
-    if let Some(legacy) = legacy {
-        bytes = legacy.decode_without_bom_handling(&bytes).0.into_owned().into_bytes();
-    }
-    let text = files::decode(file, bytes).map_err(|error| {
+    let text = files::decode(file, files::read_bytes(file)?).map_err(|error| {
         let extension = file.extension().unwrap_or_default().to_ascii_lowercase();
         if WORKBOOKS.iter().any(|workbook| extension == *workbook) {
             let reason = "expected text or CSV, found a workbook; save it as \"CSV UTF-8\"";
@@ -145,7 +138,7 @@ pub(crate) fn read(file: &Path, mut warn: impl FnMut(String)) -> Result<ClassLis
             error
         }
     })?;
-    let mut warnings = Vec::from_iter(legacy.and_then(|it| encoding::warning(&text, it)));
+    let mut warnings = Vec::new();
     let class = parse(&text, &mut warnings);
     for Warning { line, text } in warnings {
         warn(format!("{}:{line}: warning: {text}", files::name(file)));

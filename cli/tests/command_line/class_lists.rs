@@ -191,7 +191,7 @@ fn a_worksheet_takes_its_names_from_an_export() {
 #[test]
 fn a_workbook_is_rejected_with_advice() {
     let dir = TestDir::new("class-workbook");
-    dir.write("a.xlsx", b"PK\x03\x04");
+    dir.write("a.xlsx", b"PK\x03\x04\x14\x00");
     for line in ["check --links a.xlsx", "worksheet a.xlsx --out a"] {
         assert_like(&dir.exits(2, line).err, "a.xlsx: …save it as \"CSV UTF-8\"\n");
     }

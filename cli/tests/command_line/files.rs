@@ -28,6 +28,15 @@ fn utf8_and_utf16_files_are_read_and_other_encodings_are_rejected() {
 }
 
 #[test]
+fn fmt_leaves_a_file_in_a_code_page_as_it_is() {
+    let (path, script) = (empty_dir("code-page").join("a.raft"), b"# Plze\xf2\nCLUSTER\n");
+    fs::write(&path, script).expect("a file can be written");
+    let output = raftglass(&["fmt", path_str(&path)]);
+    assert!(!output.status.success(), "{}", stdout(&output));
+    assert_eq!(fs::read(path).expect("the file is still there"), script);
+}
+
+#[test]
 fn unrelated_files_in_a_lesson_directory_are_ignored() {
     let lesson = empty_dir("lesson-of-a-mac");
     for name in ["lesson.raft", "en.md", "zh.md"] {

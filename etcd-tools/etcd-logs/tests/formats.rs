@@ -100,13 +100,13 @@ fn reads_utf16_in_both_byte_orders() {
         let to_bytes = if big_endian { u16::to_be_bytes } else { u16::to_le_bytes };
         text.encode_utf16().flat_map(to_bytes).collect()
     };
-    for (bom, big_endian) in [("\u{feff}", false), ("\u{feff}", true), ("", false)] {
+    for big_endian in [false, true] {
         let logs = logs();
         let files: Vec<_> = logs
             .iter()
-            .map(|(name, text)| (&**name, utf16(&format!("{bom}{text}"), big_endian)))
+            .map(|(name, text)| (&**name, utf16(&format!("\u{feff}{text}"), big_endian)))
             .collect();
-        assert_eq!(summarize(&files), summarize(&logs), "{bom:?} {big_endian}");
+        assert_eq!(summarize(&files), summarize(&logs), "{big_endian}");
     }
 }
 

@@ -429,13 +429,22 @@ pub enum FileErrorKind {
     /// The file is binary.
     NotText,
     /// The file is text in an unsupported legacy encoding.
-    LegacyEncoding,
+    NotUtf8,
     /// The file is part of an etcd data directory, which the logs page opens.
     EtcdWal,
     /// The file is a lesson script, but an editor has added `.txt` to its name.
     DoubleExtension,
     /// Only hidden or system files were dropped, or none at all.
     NoFile,
+}
+
+impl From<script::DecodeError> for FileErrorKind {
+    fn from(error: script::DecodeError) -> Self {
+        match error {
+            script::DecodeError::Binary => Self::NotText,
+            script::DecodeError::NotUtf8 => Self::NotUtf8,
+        }
+    }
 }
 
 /// Implements `From<Group> for Action` for each group of actions.

@@ -116,11 +116,12 @@ impl App {
                 link.send_future(async move {
                     let loaded = lessons::fetch_from(&url, &base).await;
                     let action = match loaded {
-                        Some(Loaded::Lesson(files)) => Study::Start(Box::new(files)).into(),
-                        Some(Loaded::Script(text)) => {
+                        Ok(Some(Loaded::Lesson(files))) => Study::Start(Box::new(files)).into(),
+                        Ok(Some(Loaded::Script(text))) => {
                             Run::ScriptLoaded { text, open_now: true }.into()
                         }
-                        None => Run::SourceMissing(url).into(),
+                        Ok(None) => Run::SourceMissing(url).into(),
+                        Err(error) => Run::FileUnreadable(error).into(),
                     };
                     Msg::Fetched { request, action }
                 });

@@ -5,7 +5,6 @@ use js_sys::{Array, Promise, Reflect};
 use model::action::{FileError, FileErrorKind};
 use model::store::run::setup::MAX_TRACE_BYTES;
 use model::store::study::lesson::LessonFiles;
-use script::DecodeError;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{
@@ -139,8 +138,7 @@ async fn read_text(file: &File) -> Result<String, FileError> {
     match bytes.map(|bytes| script::decode(js_sys::Uint8Array::new(&bytes).to_vec())) {
         Ok(Ok(text)) if text.trim().is_empty() => Err(file_error(FileErrorKind::Empty, file)),
         Ok(Ok(text)) => Ok(text),
-        Ok(Err(DecodeError::OldEncoding)) => Err(file_error(FileErrorKind::LegacyEncoding, file)),
-        Ok(Err(_)) => Err(file_error(FileErrorKind::NotText, file)),
+        Ok(Err(error)) => Err(file_error(error.into(), file)),
         Err(_) => Err(file_error(FileErrorKind::Unreadable, file)),
     }
 }

@@ -1,6 +1,7 @@
 //! Fetches lessons, challenges and scripts, either built-in ones or from a given URL.
 use course::legacy_names;
 use course::lesson::Kind;
+use model::action::FileError;
 use model::i18n::Locale;
 use model::store::base::catalogue;
 use model::store::base::catalogue::LessonLocation;
@@ -8,6 +9,8 @@ use model::store::base::scenarios::is_built_in_scenario;
 use model::store::lectures::{StepFiles, StepRequest};
 use model::store::study::lesson::LessonFiles;
 use model::store::study::path::split_query;
+use script::DecodeError;
+use std::cell::Cell;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, Response};
@@ -38,7 +41,7 @@ pub(crate) async fn fetch(base: &str, location: LessonLocation) -> Option<Lesson
 pub(crate) async fn fetch_step(base: &str, request: &StepRequest) -> StepFiles {
     let loaded = match request.location.clone() {
         Some(location) => fetch(base, location).await.map(Loaded::Lesson),
-        None => fetch_from(&request.target, base).await,
+        None => fetch_from(&request.target, base).await.ok().flatten(),
     };
     match loaded {
         Some(Loaded::Lesson(files)) => StepFiles::Lesson(files),
@@ -48,9 +51,15 @@ pub(crate) async fn fetch_step(base: &str, request: &StepRequest) -> StepFiles {
 }
 
 /// Fetches the script, trace or lesson directory at `url`. `base` is the URL of the app's assets.
-/// Returns `None` if no script is found.
-pub(crate) async fn fetch_from(url: &str, base: &str) -> Option<Loaded> {
-    load_source(url, base, fetch_text).await
+/// Returns `None` if no script is found, and an error if one of the files is not Unicode text.
+pub(crate) async fn fetch_from(url: &str, base: &str) -> Result<Option<Loaded>, FileError> {
+    let failure = Cell::new(None);
+    let get = async |name: String| {
+        let decoded = fetch_decoded(&name).await?;
+        decoded.map_err(|error| failure.set(Some(FileError { kind: error.into(), name }))).ok()
+    };
+    let loaded = load_source(url, base, get).await;
+    failure.take().map_or(Ok(loaded), Err)
 }
 
 /// Works like [`fetch_from`], and reads each file with `get`. The extension of the URL's path
@@ -133,13 +142,15 @@ fn relocated_url(url: &str, base: &str) -> Option<String> {
     }
 }
 
-/// Fetches a text file. Returns `None` on an HTTP error or a fallback page.
+/// Fetches one of the app's own text files.
 pub(crate) async fn fetch_text(url: String) -> Option<String> {
-    let (media_type, bytes) = fetch_bytes(&url).await?;
-    // A file with a few invalid bytes is still worth showing.
-    let lossy = |_| String::from_utf8_lossy(&bytes).into_owned();
-    let text = script::decode(bytes.clone()).unwrap_or_else(lossy);
-    (!is_fallback_page(&media_type, &text)).then_some(text)
+    fetch_decoded(&url).await?.ok()
+}
+
+/// Returns `None` on an HTTP error or a fallback page.
+async fn fetch_decoded(url: &str) -> Option<Result<String, DecodeError>> {
+    let (media_type, bytes) = fetch_bytes(url).await?;
+    (!is_fallback_page(&media_type, &bytes)).then(|| script::decode(bytes))
 }
 
 /// Returns the media type and the content of a file. Retries once after a network error, because a
@@ -162,8 +173,9 @@ pub(super) async fn fetch_bytes(url: &str) -> Option<(String, Vec<u8>)> {
 
 /// Returns whether a response is the `index.html` that many servers send for a missing file. The
 /// type alone does not show that, because some servers use it for every unknown extension.
-fn is_fallback_page(content_type: &str, text: &str) -> bool {
-    content_type.starts_with("text/html") && text.trim_start().starts_with('<')
+fn is_fallback_page(content_type: &str, bytes: &[u8]) -> bool {
+    let start = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes).trim_ascii_start();
+    content_type.starts_with("text/html") && start.starts_with(b"<")
 }
 
 #[cfg(test)]
@@ -179,7 +191,7 @@ mod tests {
         let get = async |url: String| {
             let file = files.iter().find(|(name, _)| *name == url);
             let text = file.map_or(INDEX, |(_, text)| text);
-            (!is_fallback_page("text/html;charset=utf-8", text)).then(|| text.to_owned())
+            (!is_fallback_page("text/html;charset=utf-8", text.as_bytes())).then(|| text.to_owned())
         };
         let loading = std::pin::pin!(load_source(url, "app/", get));
         let Poll::Ready(loaded) = loading.poll(&mut Context::from_waker(Waker::noop())) else {
@@ -200,7 +212,7 @@ mod tests {
         }
         assert_eq!(load("/mine/", &[]), None);
         assert_eq!(load("/mine.raft", &[]), None);
-        assert!(!is_fallback_page("text/plain", "<6>node 1: {}"));
+        assert!(!is_fallback_page("text/plain", b"<6>node 1: {}"));
     }
 
     #[test]

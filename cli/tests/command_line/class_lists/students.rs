@@ -1,6 +1,6 @@
 //! Points go to the right student, or the row or a warning says why not.
-use super::{FULL, PARTLY, class};
-use crate::support::{TestDir, assert_like};
+use super::{PARTLY, class};
+use crate::support::assert_like;
 use expect_test::expect;
 
 const CHECK: &str = "check --links a.csv --assignment links.csv";
@@ -122,23 +122,6 @@ fn summary_rows_are_not_students_in_any_language() {
     ] {
         let dir = class("students-summaries", &table.replace("ROW", row), "");
         assert_like(&dir.exits(1, "check --links a.csv").out, "…Wu…1 of 2…");
-    }
-}
-
-#[test]
-fn a_guessed_encoding_is_named() {
-    let dir = TestDir::new("students-encoding");
-    let windows_1250 = b"Name;Link\nPawe\xb3 Wo\x9fniak;";
-    dir.write("a.csv", [windows_1250, FULL.as_bytes()].concat());
-    for line in ["check --links a.csv", "worksheet a.csv --level easy --out a"] {
-        let warning = "a.csv:2: warning: …Windows-1250…`Paweł Woźniak`…save the file as UTF-8\n";
-        assert_like(&dir.exits(0, line).err, warning);
-    }
-    let text = format!("\u{feff}Paweł {FULL}");
-    let utf16 = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
-    for bytes in [utf16, text.into_bytes()] {
-        dir.write("a.csv", bytes);
-        assert_eq!(dir.exits(0, "check --links a.csv").err, "");
     }
 }
 

@@ -1,7 +1,8 @@
-//! Detects the encoding of one extracted file, and decodes it to lines of text.
+//! Detects the format of one extracted file, and decodes it to lines of text.
 use super::export::{self, ExportFormat, MAX_EXPORT_SIZE, TooLarge};
 use super::part::{Emit, Part, Unreadable};
-use std::ops::{ControlFlow, RangeInclusive};
+use encoding_rs::{Decoder, UTF_8};
+use std::ops::ControlFlow;
 
 /// The number of bytes that holds every magic number and byte order mark.
 const MIN_HEAD_SIZE: usize = 8;
@@ -9,21 +10,14 @@ const MIN_HEAD_SIZE: usize = 8;
 /// The number of bytes after which the format is decided, even if no line has ended.
 const MAX_HEAD_SIZE: usize = 4096;
 
-/// The UTF-16 code units that are the first half of a character.
-const HIGH_SURROGATES: RangeInclusive<u16> = 0xd800..=0xdbff;
-
 /// Decodes one file that arrives in chunks.
 pub(super) enum TextDecoder {
     /// The format is not known yet. Holds the bytes so far.
     Detecting(Vec<u8>),
     /// The file is already UTF-8 text.
     Plain,
-    Utf16 {
-        /// Combines two bytes in the byte order of the file.
-        code_unit: fn([u8; 2]) -> u16,
-        /// The bytes of an incomplete character.
-        pending: Vec<u8>,
-    },
+    /// The file starts with the byte order mark of UTF-16.
+    Utf16(Decoder),
     /// An export, which is collected in full and converted at the end.
     Export(ExportFormat, Vec<u8>),
     /// The rest of the file is ignored.
@@ -52,9 +46,11 @@ impl TextDecoder {
                 }
             }
             Self::Plain => emit(Part::Text(bytes)),
-            Self::Utf16 { code_unit, pending } => {
-                pending.extend_from_slice(bytes);
-                emit(Part::Text(drain_utf16(pending, *code_unit).as_bytes()));
+            Self::Utf16(decoder) => {
+                let capacity = decoder.max_utf8_buffer_length(bytes.len());
+                let mut text = String::with_capacity(capacity.expect("a chunk fits in memory"));
+                let _ = decoder.decode_to_string(bytes, &mut text, false);
+                emit(Part::Text(text.as_bytes()));
             }
             Self::Export(_, export) => {
                 if export::try_append(export, bytes, MAX_EXPORT_SIZE).is_err() {
@@ -97,13 +93,12 @@ impl TextDecoder {
 
     /// Returns the decoder for a file that starts with `head`, or the reason why it is not text.
     fn detect(head: &[u8]) -> Result<Self, Unreadable> {
-        let utf16 = |code_unit| Self::Utf16 { code_unit, pending: Vec::new() };
         Ok(match head {
             _ if head.starts_with(b"LPKSHHRH") => return Err(Unreadable::SystemdJournal),
             _ if head.starts_with(b"%PDF") => return Err(Unreadable::Pdf),
             [0x89, b'P', b'N', b'G', ..] | [0xff, 0xd8, 0xff, ..] => return Err(Unreadable::Image),
-            [0xff, 0xfe, ..] | [1..=255, 0, 1..=255, 0, ..] => utf16(u16::from_le_bytes),
-            [0xfe, 0xff, ..] | [0, 1..=255, 0, 1..=255, ..] => utf16(u16::from_be_bytes),
+            // The decoder follows the mark.
+            [0xff, 0xfe, ..] | [0xfe, 0xff, ..] => Self::Utf16(UTF_8.new_decoder()),
             _ if export::is_json(head) == Some(true) => {
                 Self::Export(ExportFormat::Json, Vec::new())
             }
@@ -129,20 +124,6 @@ fn is_enough_to_detect(head: &[u8]) -> bool {
 /// Returns whether `head` starts with a timestamp or a JSON object, which rules out a CSV header.
 fn starts_like_log_line(head: &[u8]) -> bool {
     matches!(head, [b'0'..=b'9' | b'{', ..])
-}
-
-/// Removes the complete characters from `bytes`, and returns them without byte order marks.
-fn drain_utf16(bytes: &mut Vec<u8>, code_unit: fn([u8; 2]) -> u16) -> String {
-    let pairs = match bytes.as_chunks().0 {
-        [complete @ .., last] if HIGH_SURROGATES.contains(&code_unit(*last)) => complete,
-        pairs => pairs,
-    };
-    let text = char::decode_utf16(pairs.iter().copied().map(code_unit))
-        .map(|decoded| decoded.unwrap_or(char::REPLACEMENT_CHARACTER))
-        .filter(|character| *character != '\u{feff}')
-        .collect();
-    bytes.drain(..pairs.as_flattened().len());
-    text
 }
 
 #[cfg(test)]

@@ -162,7 +162,7 @@ impl Store {
             FileErrorKind::Unreadable => keys::NOTICE_FILE_UNREADABLE,
             FileErrorKind::Empty => keys::NOTICE_FILE_EMPTY,
             FileErrorKind::NotText => keys::NOTICE_FILE,
-            FileErrorKind::LegacyEncoding => keys::NOTICE_FILE_ENCODING,
+            FileErrorKind::NotUtf8 => keys::NOTICE_FILE_ENCODING,
             FileErrorKind::EtcdWal => keys::NOTICE_FILE_ETCD,
             FileErrorKind::DoubleExtension => keys::NOTICE_FILE_EXTENSION,
             FileErrorKind::NoFile => keys::NOTICE_FILE_NONE,
