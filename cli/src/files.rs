@@ -5,7 +5,6 @@ use std::fmt::Display;
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, ErrorKind, Read, Write};
 use std::path::{Path, PathBuf};
-use std::process;
 use std::sync::atomic::{AtomicBool, Ordering};
 use walkdir::{DirEntry, WalkDir};
 
@@ -222,25 +221,15 @@ fn overwrite(path: &Path, text: &str, permissions: fs::Permissions) -> io::Resul
     })
 }
 
-/// Writes a temporary file and renames it to `path`. Removes the temporary file on failure.
+/// Writes a temporary file and renames it to `path`.
 fn replace(path: &Path, text: &str, permissions: Option<fs::Permissions>) -> io::Result<()> {
-    let (temporary, mut file) = create_temporary(path)?;
-    let written = permissions
-        .map_or(Ok(()), |permissions| file.set_permissions(permissions))
-        .and_then(|()| file.write_all(text.as_bytes()));
-    drop(file);
-    let renamed = written.and_then(|()| fs::rename(&temporary, path));
-    renamed.inspect_err(|_| drop(fs::remove_file(&temporary)))
-}
-
-/// Creates a file with an unused name in the directory of `path`.
-fn create_temporary(path: &Path) -> io::Result<(PathBuf, File)> {
-    let mut attempt = 0_u32;
-    loop {
-        let temporary = path.with_file_name(format!(".raftglass-{}-{attempt}.tmp", process::id()));
-        match File::create_new(&temporary) {
-            Err(error) if error.kind() == ErrorKind::AlreadyExists => attempt += 1,
-            created => return created.map(|file| (temporary, file)),
-        }
+    // A file from `tempfile_in` would be readable only by its owner.
+    let dir = path.parent().unwrap_or(path);
+    let mut file = tempfile::Builder::new().make_in(dir, |path| File::create_new(path))?;
+    file.write_all(text.as_bytes())?;
+    if let Some(permissions) = permissions {
+        file.as_file().set_permissions(permissions)?;
     }
+    file.persist(path)?;
+    Ok(())
 }

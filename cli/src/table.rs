@@ -1,34 +1,21 @@
 //! Formats tables as plain text and as CSV.
+use unicode_width::UnicodeWidthStr;
 
 /// Formats rows of equal length as a table. Each column is as wide as its longest cell.
 pub(crate) fn format<Row: AsRef<[String]>>(rows: &[Row]) -> String {
     let columns = rows.first().map_or(0, |row| row.as_ref().len());
     let width = |column: usize| {
-        let lengths = rows.iter().map(|row| display_width(&row.as_ref()[column]));
+        let lengths = rows.iter().map(|row| row.as_ref()[column].width());
         lengths.max().unwrap_or(0)
     };
     let widths: Vec<usize> = (0..columns).map(width).collect();
     let line = |row: &Row| {
         let cells = row.as_ref().iter().zip(&widths);
-        let cells: Vec<_> = cells
-            .map(|(cell, width)| cell.clone() + &" ".repeat(width - display_width(cell)))
-            .collect();
+        let cells: Vec<_> =
+            cells.map(|(cell, width)| cell.clone() + &" ".repeat(width - cell.width())).collect();
         format!("{}\n", cells.join("  ").trim_end())
     };
     rows.iter().map(line).collect()
-}
-
-/// Returns the number of terminal columns that `text` fills.
-fn display_width(text: &str) -> usize {
-    let width = |c: char| match u32::from(c) {
-        // Combining accents, zero-width characters and variation selectors.
-        0x300..=0x36f | 0x200b..=0x200f | 0x3099..=0x309a | 0xfe00..=0xfe0f => 0,
-        // Chinese, Japanese and Korean characters, full-width forms and emoji.
-        0x2e80..=0xa4cf | 0xac00..=0xd7a3 | 0xf900..=0xfaff | 0x2_0000..=0x3_ffff => 2,
-        0xff01..=0xff60 | 0x1_f300..=0x1_faff => 2,
-        _ => 1,
-    };
-    text.chars().map(width).sum()
 }
 
 /// Puts an apostrophe before text that a spreadsheet would evaluate as a formula. In many locales a

@@ -37,16 +37,14 @@ pub(super) fn decode(text: &str) -> String {
     decoded + &unquote(&pending)
 }
 
-/// Decodes the bytes that are written as `=` and two hexadecimal digits.
-fn unquote(text: &str) -> String {
-    let (mut bytes, mut at) = (Vec::new(), 0);
-    while let Some(&byte) = text.as_bytes().get(at) {
-        let digits = text.get(at + 1..at + 3).filter(|_| byte == b'=');
-        let decoded = digits.and_then(|digits| u8::from_str_radix(digits, 16).ok());
-        bytes.push(decoded.unwrap_or(byte));
-        at += if decoded.is_some() { 3 } else { 1 };
+/// Decodes one line, whose soft breaks are already removed.
+fn unquote(line: &str) -> String {
+    // Such a line was pasted after the encoded part, and the decoder would drop its letters.
+    if !line.is_ascii() {
+        return line.to_owned();
     }
-    String::from_utf8_lossy(&bytes).into_owned()
+    let bytes = quoted_printable::decode(line, quoted_printable::ParseMode::Robust);
+    String::from_utf8_lossy(&bytes.expect("the robust mode accepts any text")).into_owned()
 }
 
 /// Returns the text before the first mail, and a student for each mail.

@@ -1,10 +1,9 @@
 //! Tells a user's files from those that macOS and Windows add to directories and archives.
-//!
-//! This crate is internal. It has no dependencies, so that it delays no build.
 
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
+use walkdir::WalkDir;
 
 /// The names that Finder and File Explorer use. `.gitignore` lists them too.
 const SYSTEM_NAMES: [&str; 4] = [".DS_Store", "__MACOSX", "Thumbs.db", "desktop.ini"];
@@ -43,13 +42,13 @@ pub fn list(dir: impl AsRef<Path>) -> io::Result<Vec<PathBuf>> {
 ///
 /// Fails if `path` or a directory below it cannot be read.
 pub fn walk(path: impl AsRef<Path>) -> io::Result<Vec<PathBuf>> {
-    let path = path.as_ref();
-    if path.is_file() {
-        return Ok(vec![path.to_owned()]);
-    }
+    let entries = WalkDir::new(path).follow_links(true).sort_by_file_name().into_iter();
     let mut files = Vec::new();
-    for entry in list(path)? {
-        files.extend(walk(entry)?);
+    for entry in entries.filter_entry(|entry| !is_system_file(entry.file_name())) {
+        let entry = entry?;
+        if !entry.file_type().is_dir() {
+            files.push(entry.into_path());
+        }
     }
     Ok(files)
 }

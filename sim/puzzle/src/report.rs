@@ -14,7 +14,6 @@ pub use etcd_text::Language;
 pub use input::{error, fault, note, remark};
 pub use partial::{assumptions, larger_cluster, winners};
 pub use reason::reason;
-pub(crate) use table::char_width;
 
 etcd_text::templates! {
     const LOGS = { en: "Logs", zh: "日志" };

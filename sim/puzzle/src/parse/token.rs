@@ -1,6 +1,6 @@
 //! Splits text into lines of words and punctuation, and drops comments and table borders.
 use super::{Cause, ParseError};
-use crate::report::char_width;
+use unicode_width::UnicodeWidthChar;
 
 /// The characters that are a token by themselves.
 const PUNCTUATION: &str = ",:=|[](){}/;";
@@ -140,7 +140,7 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
         if line.trim_start().starts_with("```") {
             continue;
         }
-        let widths = line.chars().map(char_width);
+        let widths = line.chars().map(|c| c.width().unwrap_or(1));
         let line: String = separate_code_spans(line).chars().map(normalize).collect();
         if is_border(&line) {
             if let Some(last) = lines.last_mut() {

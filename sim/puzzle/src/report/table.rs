@@ -1,13 +1,5 @@
 //! Aligns the tables of the report, whose cells can contain Chinese.
-
-/// Returns how many columns of a terminal a character fills. CJK characters fill two.
-pub(crate) fn char_width(c: char) -> usize {
-    1 + usize::from(matches!(c, '\u{2e80}'..='\u{d7a3}' | '\u{ff01}'..='\u{ff60}'))
-}
-
-fn width(text: &str) -> usize {
-    text.chars().map(char_width).sum()
-}
+use unicode_width::UnicodeWidthStr;
 
 /// Formats a table with one line per row. Rows can differ in length.
 pub(super) fn format(header: Vec<String>, rows: impl Iterator<Item = Vec<String>>) -> String {
@@ -16,7 +8,7 @@ pub(super) fn format(header: Vec<String>, rows: impl Iterator<Item = Vec<String>
     for row in &rows {
         widths.resize(widths.len().max(row.len()), 0);
         for (widest, cell) in widths.iter_mut().zip(row) {
-            *widest = width(cell).max(*widest);
+            *widest = cell.width().max(*widest);
         }
     }
     let mut text = String::new();
@@ -24,7 +16,7 @@ pub(super) fn format(header: Vec<String>, rows: impl Iterator<Item = Vec<String>
         let mut line = String::new();
         for (cell, widest) in row.iter().zip(&widths) {
             line += cell;
-            line += &" ".repeat(widest - width(cell) + 2);
+            line += &" ".repeat(widest - cell.width() + 2);
         }
         text.extend([line.trim_end(), "\n"]);
     }
