@@ -27,7 +27,7 @@ impl Bundle {
     }
 
     /// Returns the link. The lesson's script is the link's script, so the link pins its simulator
-    /// version, and an earlier release at least shows the run.
+    /// version.
     pub fn to_link(&self) -> Link {
         let mut view = String::new();
         fields::push(&mut view, "files", &[&self.id, self.kind.script()]);

@@ -26,11 +26,9 @@ pub const TEXT_LIMIT: usize = 262_144;
 /// The prefix after `#` that identifies this version of the format.
 const PREFIX: &str = "r1.";
 
-/// Follows the engine version in a link, for each version of the simulator after the first. A
-/// release that does not know a suffix shows it as a different engine, and warns that the run might
-/// differ. Each suffix ends like the earlier ones, so that such a release uses its newest version.
+/// Follows the engine version in a link, for each version of the simulator after the first.
 const SUFFIXES: [(SimulatorVersion, &str); 4] = [
-    (SimulatorVersion::V5, "+5+4+3+2"),
+    (SimulatorVersion::V5, "+5"),
     (SimulatorVersion::V4, "+4+3+2"),
     (SimulatorVersion::V3, "+3+2"),
     (SimulatorVersion::V2, "+2"),
@@ -152,9 +150,7 @@ impl Link {
         Self::from_payload(&text).ok_or(LinkError::Damaged)
     }
 
-    /// Encodes the link as a URL fragment, including the `#`. Aliases in the script are replaced by
-    /// their original names and no comment is continued, so that released versions run the same
-    /// commands.
+    /// Encodes the link as a URL fragment, including the `#`.
     pub fn encode(&self) -> Result<String, LinkError> {
         let text = self.to_payload();
         if text.len() > TEXT_LIMIT {
@@ -179,7 +175,7 @@ impl Link {
             one_line(engine),
             SUFFIXES[0].1,
             one_line(&self.view),
-            script::without_continued_comments(&script::without_aliases(&self.script))
+            self.script
         )
     }
 
@@ -192,13 +188,14 @@ impl Link {
             "" => None,
             number => Some(number.parse().ok()?),
         };
-        // Only the links of released versions have a comment that ends with a backslash.
-        let script = script::join_released_comments(script);
         let mut suffixes = SUFFIXES.into_iter();
         let known =
             suffixes.find_map(|(version, suffix)| Some((engine.strip_suffix(suffix)?, version)));
         let (engine, version) = known.unwrap_or((engine, SimulatorVersion::V1));
-        let script = script::pin_to_version(&script, version);
+        // Later links run their script as a file would.
+        let joined =
+            (version < SimulatorVersion::V5).then(|| script::join_released_comments(script));
+        let script = script::pin_to_version(joined.as_deref().unwrap_or(script), version);
         Some(Self { engine: engine.to_string(), position, view: view.to_string(), script })
     }
 

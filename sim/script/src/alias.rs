@@ -1,6 +1,4 @@
 //! Standard aliases for script words whose original names are obscure.
-//!
-//! Released versions only know the original names, so every script that Raftglass writes uses them.
 
 /// The position in a command where an alias is recognized.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

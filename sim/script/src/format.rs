@@ -46,8 +46,8 @@ fn push_comment(text: &mut String, comment: &str) {
     text.push('\n');
 }
 
-/// Replaces the aliases in a scenario with their original names, so that released versions can read
-/// it. Commands without an alias, invalid commands and other kinds of script are left unchanged.
-pub fn without_aliases(source: &str) -> String {
+/// Replaces the aliases in a scenario with their original names. Commands without an alias,
+/// invalid commands and other kinds of script are left unchanged.
+pub(crate) fn without_aliases(source: &str) -> String {
     if is_scenario(source) { file::replace_aliases(source) } else { source.to_string() }
 }

@@ -183,25 +183,14 @@ impl<'a> Rewriter<'a> {
     }
 }
 
-/// Removes the backslashes that end the comments after commands, so that released versions read a
-/// scenario as this version does. Any other kind of script is returned unchanged.
-pub fn without_continued_comments(source: &str) -> String {
-    end_comments(source, is_prose)
-}
-
 /// Converts a scenario that a released version has run, so that it replays exactly. In those
 /// versions, a backslash at the end of a command's comment made the next line part of the comment.
 /// Any other kind of script is returned unchanged.
 pub fn join_released_comments(source: &str) -> String {
-    end_comments(source, |_| true)
-}
-
-/// Puts each comment after a command on one line that does not end with a backslash.
-fn end_comments(source: &str, continues_comment: fn(&str) -> bool) -> String {
     if !is_scenario(source) {
         return source.to_owned();
     }
-    let lines = Lines { continues_comment, ..Lines::new(source) };
+    let lines = Lines { continues_comment: |_| true, ..Lines::new(source) };
     let mut rewriter = Rewriter::new(source);
     for line in lines {
         if let Line::Command(mut command) = line

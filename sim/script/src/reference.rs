@@ -96,8 +96,8 @@ const CONDITIONS: &str = "## Conditions
 
 const ALIAS_TABLE: &str = "## Aliases
 
-The alias `up` is an argument of `link`, and the other aliases are functions. Shared links, saved runs and
-`raftglass fmt` use the original names, which earlier releases can read.
+The alias `up` is an argument of `link`, and the other aliases are functions. `raftglass fmt` writes the original
+names.
 
 | Alias | Original name |
 |---|---|

@@ -8,8 +8,8 @@ pub const KEY: &str = "raftglass.prefs.1";
 
 /// The preferences as words. A word that is not stored is empty.
 ///
-/// The words are stored in this order. Add new words at the end, because earlier releases read
-/// them by position.
+/// The words are stored in this order. Add new words at the end, because stored values
+/// are read by position.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct StoredPreferences<'a> {
     /// The name of the colour theme.
@@ -28,6 +28,8 @@ pub struct StoredPreferences<'a> {
     pub panel_width: &'a str,
     /// Whether shortcuts that consist of one character work.
     pub character_keys: &'a str,
+    /// Whether a presentation has the network beside the logs.
+    pub network: &'a str,
 }
 
 impl<'a> StoredPreferences<'a> {
@@ -44,6 +46,7 @@ impl<'a> StoredPreferences<'a> {
             tab: next(),
             panel_width: next(),
             character_keys: next(),
+            network: next(),
         }
     }
 
@@ -58,6 +61,7 @@ impl<'a> StoredPreferences<'a> {
             self.tab,
             self.panel_width,
             self.character_keys,
+            self.network,
         ];
         words.join(" ")
     }
@@ -69,7 +73,7 @@ mod tests {
 
     #[test]
     fn each_word_keeps_its_released_position() {
-        let stored = "dark zh paper event big node 420 off";
+        let stored = "dark zh paper event big node 420 off presents-network";
         let preferences = StoredPreferences {
             theme: "dark",
             locale: "zh",
@@ -79,6 +83,7 @@ mod tests {
             tab: "node",
             panel_width: "420",
             character_keys: "off",
+            network: "presents-network",
         };
         assert_eq!(StoredPreferences::parse(stored), preferences);
         assert_eq!(preferences.encode(), stored);

@@ -1,6 +1,7 @@
 //! Tests that aliases mean the same as the original names and never appear in written scripts.
 use super::*;
 use crate::alias::{self, AliasKind};
+use crate::format::without_aliases;
 use crate::predicate::FUNCTIONS;
 
 #[test]

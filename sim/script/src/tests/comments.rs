@@ -1,5 +1,6 @@
 //! Tests of comments that end with a backslash.
 use super::*;
+use crate::format::without_aliases;
 
 const START: &str = "cluster nodes=3 clock=off\n";
 
@@ -18,11 +19,7 @@ fn a_backslash_in_a_comment_does_not_hide_the_next_command() {
         let error = first_error(&source);
         let expected = format!("line {line}: `leader == 3` does not hold");
         assert!(error.starts_with(&expected), "{command}: {error}");
-        for rewritten in [
-            format(&source).expect(command),
-            without_aliases(&source),
-            join_released_comments(&without_continued_comments(&source)),
-        ] {
+        for rewritten in [format(&source).expect(command), without_aliases(&source)] {
             let error = first_error(&rewritten);
             assert!(error.contains("`leader == 3` does not"), "{rewritten}");
         }

@@ -1,4 +1,4 @@
-//! Tests of the narration of particular situations, and of the names that earlier releases had.
+//! Tests of the narration of particular situations.
 
 mod brevity;
 mod decisions;

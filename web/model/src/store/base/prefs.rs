@@ -8,9 +8,8 @@ use timeline::Stop;
 
 /// The stored word that turns large text on.
 const LARGE_TEXT: &str = "big";
-/// The stored word that turns the network of a presentation on. It follows the words of
-/// [`StoredPreferences`], which is released and therefore cannot get another field.
-const PRESENTS_NETWORK: &str = " presents-network";
+/// The stored word that turns the network of a presentation on.
+const PRESENTS_NETWORK: &str = "presents-network";
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {
@@ -123,7 +122,6 @@ pub struct Prefs {
 impl Prefs {
     /// Parses stored preferences. A value that is missing or unknown is replaced by its default.
     pub fn decode(stored: &str, default_locale: Locale, default_depth: Depth) -> Self {
-        let presents_network = stored.contains(PRESENTS_NETWORK);
         let stored = StoredPreferences::parse(stored);
         Prefs {
             theme: find_by_name(&Theme::ALL, Theme::as_str, stored.theme).unwrap_or_default(),
@@ -134,7 +132,7 @@ impl Prefs {
             tabs: TabChoices::stored(Tab::from_name(stored.tab).unwrap_or_default()),
             panel_width: stored.panel_width.parse().ok(),
             ignores_characters: stored.character_keys == "off",
-            presents_network,
+            presents_network: stored.network == PRESENTS_NETWORK,
         }
     }
 
@@ -150,8 +148,9 @@ impl Prefs {
             tab: self.tabs.chosen().as_str(),
             panel_width: panel_width.as_deref().unwrap_or("auto"),
             character_keys: if self.ignores_characters { "off" } else { "on" },
+            network: if self.presents_network { PRESENTS_NETWORK } else { "presents-logs" },
         };
-        stored.encode() + if self.presents_network { PRESENTS_NETWORK } else { "" }
+        stored.encode()
     }
 
     /// Opens the default tab instead of the Calls tab in the Paper view, because the calls have

@@ -20,7 +20,7 @@ use cluster::input::{Input, NodeInput};
 use cluster::prng::Prng;
 
 const ADD: Lecture = Lecture::Add(Addition::Screen);
-const FIRST_KEY: &str = "raftglass.lecture.1";
+const FIRST_KEY: &str = "raftglass.lecture-extra.1";
 
 fn open(browser: &Browser, url: &str) -> Tab {
     browser.open(&format!("keys=page&{}", url.trim_start_matches('?')))

@@ -71,7 +71,7 @@ impl StoredRun {
             Source::Custom(original) => {
                 lines.value("source", &"");
                 if *original != self.script {
-                    lines.value("captioned", &script::without_aliases(original));
+                    lines.value("captioned", original);
                 }
             }
         }

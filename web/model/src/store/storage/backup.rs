@@ -1,7 +1,7 @@
 //! The exported file with all of a user's work.
 //!
 //! It has the text of the lesson progress, and then one line for each saved run and each lecture: a
-//! prefix and the stored text as a JSON string. Earlier releases import the progress from it.
+//! prefix and the stored text as a JSON string.
 use super::saved_run::Work;
 use super::{Storage, lectures, saved_runs};
 use crate::store::base::saving::SaveProblem;

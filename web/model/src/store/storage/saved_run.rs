@@ -170,8 +170,7 @@ impl Work<'_> {
         );
         if let Some(files) = &lesson.custom_files {
             let texts = files.texts.iter().map(|(tag, text)| (&**tag, text));
-            let script = script::without_aliases(&files.script);
-            for (name, file) in texts.chain([(files.kind.script(), &script)]) {
+            for (name, file) in texts.chain([(files.kind.script(), &files.script)]) {
                 let _ = writeln!(text, "file {name} {}", file.replace('\n', LINE_END));
             }
         }

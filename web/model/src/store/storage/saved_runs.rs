@@ -140,7 +140,7 @@ pub(super) fn has_any(storage: &impl Storage) -> bool {
     storage.keys().iter().any(|key| key.starts_with(KEY_PREFIX))
 }
 
-/// Returns an unused name of the form `TIME-NUMBER`, which earlier releases can list too.
+/// Returns an unused name of the form `TIME-NUMBER`.
 fn unused_name(entries: &[Entry], now_ms: u64) -> String {
     let mut names = (0..=entries.len()).map(|number| format!("{now_ms}-{number}"));
     let unused = names.find(|name| entries.iter().all(|entry| entry.name != *name));

@@ -136,11 +136,6 @@ fn find_loss(seed: u64, meddle: &dyn Fn(&Browser)) -> Option<String> {
         let (lecturer, before) = (&mut lecturers[rng.below(2) as usize], stored_work());
         let padding = if rng.below(20) == 0 { overflowing_text() } else { String::new() };
         lecturer.step(&mut rng, &format!("note {step}{padding}"));
-        let for_90aa57be = browser.local.get(FIRST_KEY).map(|text| LectureLink::parse(&text));
-        assert!(
-            for_90aa57be.is_none_or(|it| it.fits_url() && it.contents().is_ok()),
-            "seed {seed}"
-        );
         meddle(&browser);
         let lost = without(without(before, &stored_work()), &lecturer.removed);
         if !lost.is_empty() {
@@ -165,7 +160,7 @@ fn no_saved_slide_or_text_is_gone_without_an_explicit_removal() {
 #[test]
 fn the_check_notices_a_copy_that_replaces_the_first_lecture() {
     let replace = |browser: &Browser| {
-        if let Some(copy) = browser.local.get("raftglass.lecture.2") {
+        if let Some(copy) = browser.local.get("raftglass.lecture-extra.2") {
             let _ = browser.local.set(FIRST_KEY, &copy);
         }
     };

@@ -1,5 +1,4 @@
-//! Tests that typed text is saved even if it is too long for a link, and that earlier releases can
-//! still read their storage keys.
+//! Tests that typed text is saved even if it is too long for a link.
 use super::*;
 use crate::action::ShareFormat;
 use crate::store::storage::tab::Arrival;
@@ -65,19 +64,20 @@ fn a_keystroke_is_not_saved_at_once_but_survives_an_immediate_reload() {
 }
 
 #[test]
-fn an_earlier_release_finds_only_a_link_and_cannot_replace_a_long_lecture() {
-    let browser = Browser::default();
-    let mut tab = composed(&browser);
-    let short = browser.local.get(FIRST_KEY).unwrap();
-    assert!(LectureLink::parse(&short).is_fully_readable());
-    write(&mut tab, 0, TextField::Note, &overflowing_text());
-    assert_eq!(browser.local.get(FIRST_KEY), None);
+fn a_divided_lecture_is_joined_and_one_with_the_same_id_is_kept() {
+    let (browser, link_key) = (Browser::default(), "raftglass.lecture.1");
+    let link = composed(&Browser::default()).store.lectures.link().to_url("");
+    browser.local.set(link_key, &link).unwrap();
+    browser.local.set(FIRST_KEY, "\nused 7").unwrap();
+    let mut tab = open(&browser, &link);
+    write(&mut tab, 0, TextField::Note, "Mine");
+    assert_eq!((browser.local.get(link_key), lectures::load_all(&browser.local).len()), (None, 1));
 
-    let theirs = short.replace("path=", "path=01:start,");
-    browser.local.set(FIRST_KEY, &theirs).unwrap();
-    write(&mut tab, 0, TextField::Heading, "Mine");
-    assert_eq!(browser.local.get("raftglass.lecture.2"), Some(theirs));
-    assert_eq!(words(&browser.open(&tab.address())).note, overflowing_text());
+    let theirs = link.replace("path=", "path=01:start,");
+    browser.local.set(link_key, &theirs).unwrap();
+    write(&mut tab, 0, TextField::Heading, "Mine too");
+    assert_eq!(browser.local.get("raftglass.lecture-extra.2"), Some(theirs));
+    assert_eq!(words(&browser.open(&tab.address())).note, "Mine");
 }
 
 #[test]

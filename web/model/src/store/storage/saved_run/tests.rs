@@ -125,16 +125,6 @@ fn a_reload_restores_a_lesson_that_was_dropped() {
 }
 
 #[test]
-fn a_dropped_lesson_is_saved_without_aliases() {
-    let mut own = LessonFiles { id: "mine".to_owned(), is_built_in: false, ..lesson() };
-    own.script.push_str("\nprint stale-reads\n");
-    let mut store = Store::fresh();
-    store.reduce(Study::Start(Box::new(own)));
-    let saved = text(&store);
-    assert!(saved.contains("print stale-answers") && !saved.contains("stale-reads"));
-}
-
-#[test]
 fn a_rejected_saved_text_keeps_the_run_and_shows_no_notice() {
     let text = self::text(&store_with_commands());
     let mut bad = vec![String::new(), "x".repeat(3_000_000), "{}".to_owned()];

@@ -1,8 +1,7 @@
 //! The learner's attempts at lessons, paths and practice sets. No attempt with a result is dropped.
 use activity::{Attempt, Coursework};
 
-/// The prefix of a stored attempt that is not the current one. Earlier releases would discard it or
-/// mix it with the current one, but they keep a line that they do not understand.
+/// The prefix of a stored attempt that is not the current one.
 const OTHER_PREFIX: &str = "other ";
 
 /// All attempts in one browser.
