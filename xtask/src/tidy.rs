@@ -1,6 +1,10 @@
 //! Tests of source conventions that rustfmt and clippy cannot check.
 
-use std::{collections::BTreeSet, fs, path::Path};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fs,
+    path::Path,
+};
 
 use serde_json::Value;
 use walkdir::{DirEntry, WalkDir};
@@ -92,6 +96,46 @@ fn top_level_directories_depend_on_each_other_one_way() {
         edges.remove(&edge);
     }
     assert!(edges.is_empty(), "these lead to a cycle: {edges:?}");
+}
+
+/// Returns the directory of the library that a file belongs to. A binary or an integration test is
+/// a crate of its own, for which this returns `None`.
+fn library_of(path: &str) -> Option<&str> {
+    let (dir, file) = path.split_once("/src/")?;
+    let is_binary = file == "main.rs" || file.starts_with("bin/");
+    (!is_binary && root().join(dir).join("src/lib.rs").exists()).then_some(dir)
+}
+
+/// The compiler reports dead code only if it is not `pub`. Types are left out, because a signature
+/// can make one public without naming it in another crate.
+#[test]
+fn another_crate_names_each_public_function_and_constant() {
+    let sources = sources();
+    let is_separator = |c: char| !c.is_alphanumeric() && c != '_';
+    let mut users = BTreeMap::<&str, BTreeSet<Option<&str>>>::new();
+    for Source { path, text } in &sources {
+        let library = library_of(path).filter(|_| !text.contains("#[macro_export]"));
+        for word in text.split(is_separator) {
+            users.entry(word).or_default().insert(library);
+        }
+    }
+    let mut unused = Vec::new();
+    for Source { path, text } in &sources {
+        let library = library_of(path).filter(|dir| !dir.starts_with("raft-core"));
+        if library.is_none() || text.contains("#[wasm_bindgen") {
+            continue;
+        }
+        let items = text.lines().filter_map(|line| line.trim_start().strip_prefix("pub "));
+        for item in items {
+            let keywords = ["const fn ", "async fn ", "fn ", "const ", "static "];
+            let rest = keywords.iter().find_map(|keyword| item.strip_prefix(keyword));
+            let name = rest.and_then(|rest| rest.split(is_separator).next());
+            if let Some(name) = name.filter(|name| users[name].iter().all(|it| *it == library)) {
+                unused.push(format!("{path}: {name}"));
+            }
+        }
+    }
+    assert!(unused.is_empty(), "make these pub(crate): {unused:#?}");
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! What the site is built from, for xtask, the CLI's build script and tests.
 //!
-//! This crate is internal. It has no external dependencies, so that it delays no build.
+//! It has no external dependencies, so that it delays no build.
 
 pub mod anchors;
 pub mod branch_examples;

@@ -11,14 +11,14 @@ mod words;
 mod write;
 
 pub use deck::{Deck, WordedSlide};
-pub use link::{Contents, LectureLink, LectureLinkError, PATH_LIMIT};
+pub use link::{Contents, LectureLink, LectureLinkError};
 pub use words::{StoredWords, Words};
 
 use crate::path::{self, PathStep};
 use std::rc::Rc;
 
 /// Maximum number of slides in a lecture.
-pub const SLIDE_LIMIT: usize = 1_000;
+pub(crate) const SLIDE_LIMIT: usize = 1_000;
 
 /// One slide of a lecture.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 //!
 //! Attempts and lessons are stored in the `view` of an ordinary [`course::link::Link`], as fields.
 //!
-//! This crate is internal. It does no I/O.
+//! It does no I/O.
 #![forbid(unsafe_code)]
 
 mod attempt;

@@ -9,7 +9,8 @@ mod ranking;
 pub mod released;
 mod text;
 
-pub use changes::{Change, NetChange, main_change};
+pub(crate) use changes::main_change;
+pub use changes::{Change, NetChange};
 pub use channel::Channel;
 pub use cursor::{Cursor, Stride};
 pub use inspector::text::name as call_name;
@@ -72,7 +73,7 @@ pub fn is_staged(name: Name) -> bool {
 }
 
 /// Returns whether a function is a loop of the host, whose last argument is a stage.
-pub fn is_loop(name: Name) -> bool {
+pub(crate) fn is_loop(name: Name) -> bool {
     matches!(name, function::serveChannels | function::raftNode::start | function::applyAll)
 }
 

@@ -4,8 +4,7 @@
 //!
 //! A timeline stores only inputs, so the explanations replay steps on a copy of it. The evidence
 //! comes from the timeline's journal instead, because every redraw needs it.
-//!
-//! This crate is internal. Its items are public only for the web app, and change freely.
+#![allow(missing_docs, reason = "a name that explains itself needs no comment")]
 #![forbid(unsafe_code)]
 
 pub mod calls;

@@ -138,7 +138,7 @@ impl Checker {
     }
 
     /// Records that a node lost its disk, and with it the entries that it acknowledged.
-    pub fn record_lost_disk(&mut self, node: NodeId) {
+    pub(crate) fn record_lost_disk(&mut self, node: NodeId) {
         self.lost_disks.insert(node);
     }
 

@@ -97,7 +97,7 @@ impl LogTail {
 
     /// Returns the part of the log after `id.index`, which is empty if the log ends before that
     /// index. If the log already starts later, it is returned whole.
-    pub fn suffix_after(&self, id: EntryId) -> Self {
+    pub(crate) fn suffix_after(&self, id: EntryId) -> Self {
         let mut log = self.clone();
         log.compact(id.index);
         if log.prev_id.index < id.index {

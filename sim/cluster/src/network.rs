@@ -190,13 +190,6 @@ impl Network {
         envelope.is_disturbed || id < *latest
     }
 
-    /// Returns whether a message that was duplicated, delayed or released is due to arrive.
-    pub(crate) fn has_disturbed_message(&self) -> bool {
-        self.in_flight
-            .values()
-            .any(|it| it.is_disturbed && !it.held)
-    }
-
     /// Returns whether a message is held, or `None` if it is not in flight.
     pub(crate) fn is_held(&self, id: MessageId) -> Option<bool> {
         Some(self.in_flight.get(&id)?.held)

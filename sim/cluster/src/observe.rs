@@ -9,9 +9,10 @@ mod internals;
 mod views;
 
 pub use internals::{MAX_LISTED_ENTRIES, internals};
+pub(crate) use views::lossy_text;
 pub(crate) use views::{describe_readable, shared_message_view};
 pub use views::{
-    entry_name, entry_view, entry_views, escape_control_chars, lossy_text, message_view, node_view,
+    entry_name, entry_view, entry_views, escape_control_chars, message_view, node_view,
     payload_text, queued_message_view, storage_view,
 };
 

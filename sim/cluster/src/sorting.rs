@@ -4,6 +4,7 @@
 //! each time.
 use std::cmp::Ordering;
 
+/// Sorts a slice with code that all element types share.
 pub trait SortWithKey<T> {
     /// Works like `sort_by_cached_key`, so equal items keep their order.
     fn sort_with_key<K: Ord>(&mut self, key: impl FnMut(&T) -> K);

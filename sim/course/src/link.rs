@@ -21,7 +21,7 @@ pub const ENGINE: &str = env!("CARGO_PKG_VERSION");
 pub const LINK_LIMIT: usize = 32_768;
 
 /// Maximum size of the uncompressed content in bytes.
-pub const TEXT_LIMIT: usize = 262_144;
+pub(crate) const TEXT_LIMIT: usize = 262_144;
 
 /// The prefix after `#` that identifies this version of the format.
 const PREFIX: &str = "r1.";

@@ -3,7 +3,7 @@
 //!
 //! `timeline` records its journal with them. The crates above it get them through `status`.
 //!
-//! This crate is internal. Its items change freely. Oracles must not use it.
+//! Oracles must not use it.
 #![forbid(unsafe_code)]
 
 mod links;

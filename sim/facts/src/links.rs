@@ -18,6 +18,7 @@ pub struct Links {
 }
 
 impl Links {
+    /// Collects the faults of these links.
     pub fn of(views: &[LinkView]) -> Self {
         let mut links = Links::default();
         for link in views {

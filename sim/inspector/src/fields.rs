@@ -58,7 +58,7 @@ pub struct Field {
 
 impl Field {
     /// Returns whether the field at `path` is a descendant of this one.
-    pub fn is_ancestor_of(&self, path: &str) -> bool {
+    pub(crate) fn is_ancestor_of(&self, path: &str) -> bool {
         let rest = path.strip_prefix(self.path.as_str());
         rest.is_some_and(|rest| rest.starts_with('.'))
     }

@@ -1,7 +1,6 @@
 //! Decides which steps of a run are told, and with which sentences, and sums up the run in its
 //! history. The web app and `raftglass tell` show the results.
-//!
-//! This crate is internal. Its items change freely.
+#![allow(missing_docs, reason = "a name that explains itself needs no comment")]
 #![forbid(unsafe_code)]
 
 mod activity;

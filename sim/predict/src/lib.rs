@@ -4,7 +4,7 @@
 //! The right answer is always read from what the engine did in the step. A [`Misconception`] is a
 //! pure function of the state before the step, which predicts a wrong answer.
 //!
-//! This crate is internal. It does no I/O and contains no text for the learner.
+//! It does no I/O and contains no text for the learner.
 #![forbid(unsafe_code)]
 
 mod answer;

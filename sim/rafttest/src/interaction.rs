@@ -24,7 +24,6 @@ mod work;
 
 pub use arguments::{command_names, is_command};
 pub use script::Script;
-pub use storage::HistoryStorage;
 pub use verify::{outputs, verify};
 
 use cluster::event::{Event, LabEvent, Violation};

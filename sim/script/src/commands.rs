@@ -42,13 +42,13 @@ pub(super) fn find(name: &str) -> Option<&'static CommandSpec> {
 }
 
 /// Formats an input as the script command that produces it.
-pub fn format_input(input: &Input) -> String {
+pub fn command_text(input: &Input) -> String {
     match *input {
         Input::Next => "step".to_string(),
         Input::Wait { ms } => format!("run {}", ::cluster::units::millis(ms)),
-        Input::Node(node, ref input) => nodes::format_input(node, input),
-        Input::Message(id, input) => messages::format_input(id, input),
-        Input::Network(ref input) => network::format_input(input),
+        Input::Node(node, ref input) => nodes::command_text(node, input),
+        Input::Message(id, input) => messages::command_text(id, input),
+        Input::Network(ref input) => network::command_text(input),
         Input::AddNode => "add-node".to_string(),
         Input::Set(ref setting) => setting.to_string(),
         Input::AsyncWrites { group_commit } => {

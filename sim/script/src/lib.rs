@@ -52,19 +52,17 @@ mod subject_cue;
 mod version;
 mod write;
 
-pub use commands::{format_input as command_text, reset, settings};
+pub use commands::{command_text, reset, settings};
 pub use datadriven::{DecodeError, Difference, ERROR_LIMIT, ScriptError, closest_match, decode};
 pub use format::format;
 pub use header::{names_seed, with_seed};
 pub use initial_logs::{InitialLogs, puzzle_row};
 pub use inspector_cue::{CallSelector, DiagramCue, InspectorCue, diagram_cues, inspector_cues};
 pub use kind::{ScriptKind, is_scenario, kind_of};
-pub use limits::MARK_LIMIT;
 pub use lines::join_released_comments;
 pub use player::Replay;
 pub use predicate::{
-    CONDITION_LIMIT, Datum, DrawnValue, Expression, Names, Operands, Predicate, PredicateError,
-    Terms, Type,
+    Datum, DrawnValue, Expression, Names, Operands, Predicate, PredicateError, Terms, Type,
 };
 pub use question::{AnswerKind, Question, format_node_set, parse_node_set};
 #[cfg(not(target_arch = "wasm32"))]

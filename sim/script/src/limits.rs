@@ -8,7 +8,7 @@ use cluster::input::Input;
 use timeline::Timeline;
 
 /// Maximum number of marks in one run.
-pub const MARK_LIMIT: usize = 1_000;
+pub(crate) const MARK_LIMIT: usize = 1_000;
 
 /// Maximum count of one `repeat`.
 pub(super) const REPEAT_LIMIT: u64 = 10_000;

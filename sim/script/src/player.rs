@@ -274,7 +274,7 @@ impl Player {
     /// `panicked` if the input makes a node panic.
     fn push(&mut self, input: Input) -> Result<(), ScriptError> {
         if let Err(error) = self.run.timeline.push(input.clone()) {
-            let spelled = commands::format_input(&input);
+            let spelled = commands::command_text(&input);
             let command = self.stepping_command.unwrap_or(&spelled).to_owned();
             return Err(self.reject(Reason::Rejected { command, error }));
         }

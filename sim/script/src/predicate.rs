@@ -257,7 +257,7 @@ impl Expression {
 
 /// Maximum length of a condition in bytes. It bounds the cost of evaluating a condition at every
 /// step of a run.
-pub const CONDITION_LIMIT: usize = 4_096;
+pub(crate) const CONDITION_LIMIT: usize = 4_096;
 
 /// Parses a syntax tree and enforces [`CONDITION_LIMIT`].
 fn parse_syntax(input: &mut TokenStream<'_>) -> ParseResult<syntax::Syntax> {

@@ -1,5 +1,6 @@
 //! The parts of `look` and `ask` that say what a picture is about: a message, a client's request,
 //! a value, or the outcome of a question.
+#![allow(missing_docs, reason = "a name that explains itself needs no comment")]
 use crate::command::Command;
 use crate::file::Parser;
 use crate::inspector_cue::{DiagramCue, InspectorCue, look_in};

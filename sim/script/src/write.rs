@@ -79,7 +79,7 @@ pub fn write_captioned(timeline: &Timeline, captions: &Captions) -> String {
         if matches!(input, Some(Input::Wait { .. })) {
             // One `run` gives both the scheduled steps and the wait after them.
             let ms = timeline.summary_at(at + 1).at_ms - timeline.summary_at(written).at_ms;
-            writer.write_line(commands::format_input(&Input::Wait { ms }));
+            writer.write_line(commands::command_text(&Input::Wait { ms }));
         } else {
             writer.write_scheduled_steps(written, at, &mut replay);
             if let Some(input) = input {
@@ -124,7 +124,7 @@ struct Writer {
 impl Writer {
     /// Writes `input`, which follows the position `at` in `run`.
     fn write_input(&mut self, input: &Input, at: usize, run: &mut Timeline) {
-        let line = commands::format_input(input);
+        let line = commands::command_text(input);
         match *input {
             Input::Message(message, action) => {
                 run.seek(at);

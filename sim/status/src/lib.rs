@@ -2,7 +2,8 @@
 //! has a quorum, who has caught up, when the cluster is at rest, and which case a backoff is.
 //! Those that need only nodes and links come from `facts`.
 //!
-//! This crate is internal. Its items change freely. Oracles must not use it.
+//! Oracles must not use it.
+#![allow(missing_docs, reason = "a name that explains itself needs no comment")]
 #![forbid(unsafe_code)]
 
 mod backoff;

@@ -10,7 +10,7 @@ mod cluster_state;
 mod commits;
 mod elections;
 mod faults;
-#[allow(missing_docs, reason = "only the web app uses these items")]
+#[allow(missing_docs, reason = "a name that explains itself needs no comment")]
 pub mod follow;
 pub(crate) mod inheritance;
 mod leaders;

@@ -196,7 +196,7 @@ impl Chronicle {
     }
 
     /// Returns the backoffs up to and including `position`, oldest first.
-    pub fn backoffs_until(&self, position: usize) -> &[Backoff] {
+    pub(crate) fn backoffs_until(&self, position: usize) -> &[Backoff] {
         let count = self.backoffs.partition_point(|backoff| backoff.position <= position);
         &self.backoffs[..count]
     }

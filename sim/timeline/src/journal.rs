@@ -4,6 +4,7 @@
 //!
 //! Each node has a list of facts for each [`Topic`]. A reader finds the latest election or repair
 //! at the end of such a list, so its cost does not grow with the run.
+#![allow(missing_docs, reason = "a name that explains itself needs no comment")]
 mod elections;
 mod leadership;
 mod progress;

@@ -18,7 +18,7 @@ mod shiviz;
 #[cfg(feature = "serde")]
 mod write;
 
-pub use read::{ParsedTrace, RECORD_LIMIT, is_trace, read};
+pub use read::{ParsedTrace, is_trace, read};
 pub use shiviz::shiviz;
 #[cfg(feature = "serde")]
 pub use write::jsonl;

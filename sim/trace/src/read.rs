@@ -18,7 +18,7 @@ use std::sync::Arc;
 const HEADER_EXAMPLE: &str = r#"`{"trace":"raftglass","version":1,"nodes":[{"node":1},…]}`"#;
 
 /// The maximum number of records in a trace.
-pub const RECORD_LIMIT: usize = 200_000;
+pub(crate) const RECORD_LIMIT: usize = 200_000;
 
 /// How far the time of a record can be before that of the previous record. A thread can read the
 /// clock and then wait for its turn to write.

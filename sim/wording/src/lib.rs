@@ -1,7 +1,6 @@
 //! The sentences about a run: their typed facts, their claims and their importance. The narration,
 //! the history and the explanation of a backoff all choose from them.
-//!
-//! This crate is internal. Only the items that `story` exports are stable.
+#![allow(missing_docs, reason = "a name that explains itself needs no comment")]
 #![forbid(unsafe_code)]
 
 pub mod arg;

@@ -13,9 +13,9 @@ mod table;
 #[allow(clippy::wildcard_imports, reason = "the table names many sentences")]
 mod zero;
 
-pub use details::wording_with_details;
+pub(crate) use details::wording_with_details;
 pub use essential::is_essential;
-pub use markers::wording_in_view;
+pub(crate) use markers::wording_in_view;
 pub use several::Plural;
 pub use zero::wording;
 

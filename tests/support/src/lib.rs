@@ -1,4 +1,4 @@
-//! Helpers that the tests of several crates share. This crate is internal.
+//! Helpers that the tests of several crates share.
 
 pub mod allocations;
 pub mod corpus;

@@ -174,7 +174,7 @@ impl Locale {
     ///
     /// `%{name|one|other}` becomes `one` if the value is 1 or a single node, such as `n3`, and
     /// `other` for any other value.
-    pub fn fill_text(self, text: &str, args: &[(&str, String)]) -> String {
+    pub(crate) fn fill_text(self, text: &str, args: &[(&str, String)]) -> String {
         let mut parts = text.split("%{");
         let mut filled = parts.next().unwrap_or_default().to_owned();
         for part in parts {

@@ -12,6 +12,7 @@
 //!
 //! This crate knows nothing of the app's store or of the browser. It is internal: its items are
 //! public only for the web app, and change freely.
+#![allow(missing_docs, reason = "a name that explains itself needs no comment")]
 #![forbid(unsafe_code)]
 
 mod choice;

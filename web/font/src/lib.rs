@@ -1,7 +1,8 @@
 //! The size of a text. The diagram places its words before the browser can measure them.
 //!
-//! This crate is internal. It is separate from the diagram, so that the browser tests can compare
+//! It is separate from the diagram, so that the browser tests can compare
 //! these sizes with real glyphs without compiling the simulator.
+#![allow(missing_docs, reason = "a name that explains itself needs no comment")]
 #![forbid(unsafe_code)]
 
 /// The advance of each printable ASCII character of `static/fonts/inter.woff2` at the weights 470

@@ -3,8 +3,7 @@
 //! ```text
 //! Action -> Store::reduce -> Timeline -> view_model -> plain data for the components
 //! ```
-//!
-//! This crate is internal. Its items are public only for the `web` crate, and change freely.
+#![allow(missing_docs, reason = "a name that explains itself needs no comment")]
 #![forbid(unsafe_code)]
 
 pub mod action;

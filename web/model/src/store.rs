@@ -257,7 +257,7 @@ impl Store {
     }
 
     /// Returns the card of Predict's question, if the run is at the question's position.
-    pub fn shown_question(&self) -> Option<&QuestionCard> {
+    pub(crate) fn shown_question(&self) -> Option<&QuestionCard> {
         self.study.shown_question(&self.run)
     }
 

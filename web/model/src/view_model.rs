@@ -50,8 +50,8 @@ pub mod trace;
 pub mod undo;
 pub mod why;
 
-#[cfg(any(test, feature = "fixtures"))]
-pub mod fixture;
+#[cfg(test)]
+pub(crate) mod fixture;
 
 pub use ::story::rich_text;
 pub use scene::Scene;

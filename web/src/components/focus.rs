@@ -52,7 +52,7 @@ pub(crate) fn focus_page(element: &HtmlElement) {
 /// Focuses `heading` when `shown` changes, so that a screen reader continues from the heading.
 /// Focus outside the app is left alone.
 #[hook]
-pub fn use_focused_heading<T: PartialEq + 'static>(heading: NodeRef, shown: T) {
+pub(crate) fn use_focused_heading<T: PartialEq + 'static>(heading: NodeRef, shown: T) {
     let is_first = use_mut_ref(|| true);
     use_effect_with(shown, move |_| {
         let is_first = is_first.replace(false);

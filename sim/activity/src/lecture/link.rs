@@ -9,7 +9,7 @@ use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use std::rc::Rc;
 
 /// Maximum length of the `path` parameter. Common servers reject a request line above 8 kB.
-pub const PATH_LIMIT: usize = 7_000;
+pub(crate) const PATH_LIMIT: usize = 7_000;
 
 /// Identifies this version of the format.
 const PREFIX: &str = "#l1.";

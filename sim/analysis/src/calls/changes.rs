@@ -27,7 +27,7 @@ impl<'a> Change<'a> {
 
 /// Returns a call's change of the node's role, or else its last change. Of several assignments in a
 /// row it returns the first, because that is the decision and the others follow from it.
-pub fn main_change(call: &Call) -> Option<Change<'_>> {
+pub(crate) fn main_change(call: &Call) -> Option<Change<'_>> {
     let sets_role = |change: &Change| {
         call.target(change.after) == Some("self.state") && !super::is_method_of_progress(call)
     };

@@ -75,11 +75,6 @@ impl Cluster {
             .is_ok_and(|host| host.disturbed.contains(&message))
     }
 
-    /// Returns whether a message that was duplicated, delayed or released is due to arrive.
-    pub fn has_disturbed_message(&self) -> bool {
-        self.network.has_disturbed_message()
-    }
-
     /// Returns the configuration that `node` used when it last crashed.
     pub fn config_at_crash(&self, node: NodeId) -> Option<&ConfState> {
         self.existing_host(node).ok()?.config_at_crash.as_deref()

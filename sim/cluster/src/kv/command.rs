@@ -55,7 +55,7 @@ pub enum Command {
 
 impl Command {
     /// Returns whether `bytes` start with the prefix of a client command.
-    pub fn is_tagged(bytes: &[u8]) -> bool {
+    pub(crate) fn is_tagged(bytes: &[u8]) -> bool {
         bytes.first() == Some(&COMMAND_PREFIX)
     }
 

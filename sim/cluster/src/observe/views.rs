@@ -23,7 +23,7 @@ const DELETE_PICTURE: char = '\u{2421}';
 const MAX_STALE_ENTRIES: Index = 32;
 
 /// Converts bytes to text. Invalid UTF-8 becomes replacement characters.
-pub fn lossy_text(bytes: &[u8]) -> Arc<str> {
+pub(crate) fn lossy_text(bytes: &[u8]) -> Arc<str> {
     match std::str::from_utf8(bytes) {
         Ok("") => Arc::default(),
         Ok(text) => Arc::from(text),

@@ -104,7 +104,7 @@ impl HostStage {
     }
 
     /// Returns whether the stage ends with an fsync, which makes it slow.
-    pub fn is_fsync(self) -> bool {
+    pub(crate) fn is_fsync(self) -> bool {
         self.uses_disk() && self != Self::WalSave
     }
 }

@@ -5,7 +5,7 @@ use super::{GOAL, LEAVES_OUT, Problem};
 use script::{AnswerKind, Question, parse_node_set};
 
 /// Maximum size of a lesson text in bytes.
-pub const SIZE_LIMIT: usize = 256 * 1024;
+pub(crate) const SIZE_LIMIT: usize = 256 * 1024;
 
 /// The parsed text of a lesson in one language.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -9,6 +9,7 @@ use raft_core::StateType;
 use timeline::lab::Lab;
 
 // The stages that each loop lists even if its current work skips them, so that rows stay in place.
+/// The stages of the main loop with synchronous writes.
 pub const SYNC_STAGES: &[HostStage] =
     &[TakeReady, WalSave, WalSync, StorageAppend, Send, Apply, Advance];
 const SERVER_STAGES: &[HostStage] = &[TakeReady, WalSave, WalSync, StorageAppend, Send, Advance];

@@ -20,7 +20,7 @@ use std::sync::Arc;
 
 /// A write is slow if it takes longer than this. With the default settings, even a forwarded write
 /// takes half as long.
-pub const SLOW_MS: u64 = 500;
+pub(crate) const SLOW_MS: u64 = 500;
 
 /// Stretches with the same cause are one period, unless they are further apart than this.
 const MAX_GAP_MS: u64 = 1_000;

@@ -20,7 +20,7 @@ pub(super) fn on_node<T>(_: raft_core::NodeId, work: impl FnOnce() -> T) -> T {
 
 /// A node's persisted entries and hard state, together with its state machine.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct HistoryStorage {
+pub(crate) struct HistoryStorage {
     /// The persisted entries, hard state and received snapshot.
     pub(crate) memory: MemoryStorage,
     /// The state machine after the last applied entry. etcd keeps every such state in `History` and

@@ -102,7 +102,7 @@ fn compile_message_command(args: &Args<'_>, input: MessageInput) -> ParseResult<
 }
 
 /// Formats an input for the message `id` as a script command.
-pub(super) fn format_input(id: MessageId, input: MessageInput) -> String {
+pub(super) fn command_text(id: MessageId, input: MessageInput) -> String {
     match input {
         MessageInput::Delay { ms } => format!("delay by={} id={}", units::millis(ms), id.0),
         _ => format!("{} id={}", command_name(input), id.0),

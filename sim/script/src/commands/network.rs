@@ -99,7 +99,7 @@ fn compile_link(args: &Args<'_>) -> ParseResult<Command> {
 }
 
 /// Formats a network input as a script command.
-pub(super) fn format_input(input: &NetworkInput) -> String {
+pub(super) fn command_text(input: &NetworkInput) -> String {
     match input {
         NetworkInput::Cut { from, to } => format!("cut {from}->{to}"),
         NetworkInput::Uncut { from, to } => format!("link {from}->{to} whole"),

@@ -124,7 +124,7 @@ fn compile_stage(args: &Args<'_>) -> ParseResult<Command> {
 }
 
 /// Formats an input to `node` as a script command.
-pub(super) fn format_input(node: NodeId, input: &NodeInput) -> String {
+pub(super) fn command_text(node: NodeId, input: &NodeInput) -> String {
     match input {
         NodeInput::Tick => format!("tick {node}"),
         NodeInput::Stage => format!("stage {node}"),

@@ -34,7 +34,7 @@ pub enum Type {
 
 impl Type {
     /// Returns the keywords of an enumerated type, or an empty slice for other types.
-    pub fn keywords(self) -> &'static [&'static str] {
+    pub(crate) fn keywords(self) -> &'static [&'static str] {
         match self {
             Self::Role => &keywords::ROLES,
             Self::State => &keywords::STATES,

@@ -1,4 +1,5 @@
 //! The values of an expression that the log diagram draws, so that a card can mark them.
+#![allow(missing_docs, reason = "a name that explains itself needs no comment")]
 use super::evaluate::Evaluator;
 use super::{Call, Expr, Expression};
 use cluster::input::RequestId;

@@ -225,7 +225,7 @@ fn rare_inputs_survive_printing_and_parsing() {
     let request_inputs = requests.map(|request| Input::Node(2, NodeInput::Ask { request }));
     let inputs = request_inputs.into_iter().chain(settings.map(Input::Set));
     for input in inputs.chain([Input::Node(1, NodeInput::LoseDisk)]) {
-        let text = commands::format_input(&input);
+        let text = commands::command_text(&input);
         let scope = Scope::new(Some(3));
         let parsed = Statement::parse(&mut TokenStream::new(&text), &scope);
         let parsed = parsed.and_then(|statement| command::compile(&statement, &scope));

@@ -8,7 +8,7 @@ const WORDINGS: &[(Key, Fact, Key)] =
     &[(keys::TOLD_RETRY_CRASHED, fact::crashed.any(), keys::DETAILED_RETRY_CRASHED)];
 
 /// Returns the key of the text for a sentence with these facts.
-pub fn wording_with_details(sentence: Key, args: &Args) -> Key {
+pub(crate) fn wording_with_details(sentence: Key, args: &Args) -> Key {
     let found = WORDINGS.iter().find(|(key, fact, _)| *key == sentence && fact.get(args).is_some());
     found.map_or(sentence, |(_, _, wording)| *wording)
 }

@@ -13,7 +13,7 @@ const WORDINGS: &[(Key, Key)] = &[
 ];
 
 /// Returns the key of the text for a sentence in a view.
-pub fn wording_in_view(sentence: Key, depth: Depth) -> Key {
+pub(crate) fn wording_in_view(sentence: Key, depth: Depth) -> Key {
     match WORDINGS.iter().find(|(key, _)| *key == sentence) {
         Some((_, wording)) if depth == Depth::Etcd => *wording,
         _ => sentence,

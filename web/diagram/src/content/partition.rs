@@ -7,7 +7,7 @@ use timeline::lab::Lab;
 
 /// Returns the nodes on each side, as indexes into `context.run.nodes`. A connected network has a
 /// single side.
-pub fn partition_sides(context: &DiagramContext) -> Vec<Vec<usize>> {
+pub(crate) fn partition_sides(context: &DiagramContext) -> Vec<Vec<usize>> {
     let ids: Vec<NodeId> = context.run.nodes.iter().map(|node| node.id).collect();
     connected_groups(&ids, &context.run.cuts)
 }

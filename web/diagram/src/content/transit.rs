@@ -95,7 +95,7 @@ impl Traffic {
     }
 
     /// Returns the mean delay of a link, if it has a delay of its own.
-    pub fn own_delay_ms(&self, from: NodeId, to: NodeId) -> Option<u64> {
+    pub(crate) fn own_delay_ms(&self, from: NodeId, to: NodeId) -> Option<u64> {
         let link = self.own_delays.iter().find(|link| (link.from, link.to) == (from, to))?;
         Some(mean(link.delay_ms))
     }

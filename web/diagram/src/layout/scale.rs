@@ -44,7 +44,7 @@ impl Default for Scale {
 }
 
 impl Scale {
-    pub const ONE: Scale = Scale(100);
+    pub(crate) const ONE: Scale = Scale(100);
 
     /// Returns the audience's minimum scale, or a smaller one if the pane would otherwise scroll or
     /// fold an unsettled entry.

@@ -138,7 +138,7 @@ impl Role {
     }
 
     /// Returns whether the group is a band along the log that stays readable under a small sign.
-    pub fn is_band(self) -> bool {
+    pub(crate) fn is_band(self) -> bool {
         matches!(self, Role::Bar | Role::Shelf | Role::Block | Role::Search) || self.is_ground()
     }
 

@@ -2,43 +2,20 @@
 
 #[cfg(test)]
 pub(super) mod browser;
+#[cfg(test)]
+mod playing;
+
+#[cfg(test)]
+pub(crate) use playing::{CAPTIONED_SCRIPT, at_backoff, each_step};
 
 use super::Store;
-use crate::action::{Action, Command, Lecture, Run, Time};
-use crate::i18n::Key;
+use crate::action::{Action, Lecture, Run};
 use crate::store::base::options::Options;
 use crate::store::base::prefs::{Motion, Prefs};
 use crate::store::lectures::StepFiles;
 use crate::store::study::lesson::LessonFiles;
 use activity::lecture::Slide;
-use analysis::calls::call_name;
-use cluster::event::{Event, LogEvent};
 use course::lesson::Kind;
-
-/// A lecturer's script with five captioned marks.
-pub const CAPTIONED_SCRIPT: &str = "\
-cluster nodes=5 seed=1
-campaign 1
-run until leader == 1
-# n1 leads five nodes.
-# zh: n1 是五个节点的领导者。
-run until quiet
-mark start
-# The network splits: <b>n1</b> & n2 are the minority.
-partition (1,2) (3,4,5)
-mark split
-# The old leader still accepts x=old.
-propose 1 x=old
-run 200ms
-mark old
-# The majority elects its own leader.
-run until term(3) > 1 && committed(3) >= 2
-mark stale
-# The network heals.
-heal
-run until log(1) == log(3)
-mark end
-";
 
 impl Store {
     /// Creates a store with default options.
@@ -78,27 +55,6 @@ impl Store {
         }
     }
 
-    /// Advances real time until playback pauses by itself. Returns the headline at each position
-    /// where playback waited, including the final position.
-    pub fn watch_playback(&mut self) -> Vec<String> {
-        let mut seen: Vec<(usize, String)> = Vec::new();
-        for _ in 0..20_000 {
-            let is_resting = self.playback.is_holding() || !self.playback.is_playing();
-            if is_resting && seen.last().is_none_or(|(at, _)| *at != self.position()) {
-                let headline = self
-                    .playback
-                    .narrated_step(&self.run, self.screen().depth())
-                    .headline_text(self.locale());
-                seen.push((self.position(), headline));
-            }
-            if !self.playback.is_playing() {
-                return seen.into_iter().map(|(_, headline)| headline).collect();
-            }
-            self.reduce(Time::Elapsed(100.0));
-        }
-        panic!("playback does not stop: {seen:#?}");
-    }
-
     /// Reads the built-in lessons of the open lecture from the repository.
     pub fn fetch_lecture_steps(&mut self) {
         while let Some(request) = self.next_step_request() {
@@ -112,12 +68,6 @@ impl Store {
     pub fn first_step_slide(&self) -> usize {
         let slides = self.lectures.open.as_ref().expect("a lecture is open").slides();
         slides.iter().position(|it| matches!(it, Slide::Step(..))).expect("it has a step")
-    }
-
-    /// Returns the locale keys of the visible notices, oldest first.
-    pub fn notice_keys(&self) -> Vec<Key> {
-        let notices = self.view.notices.list().iter();
-        notices.map(|notice| notice.key).collect()
     }
 }
 
@@ -147,35 +97,5 @@ pub fn lesson_files(id: &str) -> LessonFiles {
         kind,
         script: file(kind.script()),
         texts: vec![("en".to_owned(), file("en.md"))],
-    }
-}
-
-/// Returns a store at the step of the start page's run in which n1 handles n3's rejection.
-pub fn at_backoff() -> Store {
-    let mut store = Store::with_options(&[("scenario", "stale-tail"), ("depth", "etcd")]);
-    store.reduce(Command::Heal);
-    let is_backoff = |event: &Event| matches!(event, Event::Log(LogEvent::RejectHandled { .. }));
-    for _ in 0..200 {
-        store.reduce(Time::Step);
-        if store.run.timeline.events().iter().any(is_backoff) {
-            return store;
-        }
-    }
-    panic!("n3 rejects no MsgApp");
-}
-
-/// Visits every recorded step of the run.
-pub fn each_step(store: &mut Store, mut visit: impl FnMut(&Store)) {
-    for position in 1..=store.run.timeline.len() {
-        store.reduce(Time::Seek(position));
-        visit(store);
-    }
-}
-
-impl Store {
-    /// Returns the name of the selected call.
-    pub fn selected_name(&self) -> &'static str {
-        let selected = self.playback.selected_call(&self.run);
-        call_name(selected.expect("a call is selected").call())
     }
 }

@@ -102,7 +102,7 @@ impl<'a> Screen<'a> {
 
     /// Returns whether the page must hide anything that reveals a node's next decision, because
     /// Predict can ask about that decision.
-    pub fn holds_back_answers(&self) -> bool {
+    pub(crate) fn holds_back_answers(&self) -> bool {
         match self.shown_question() {
             Some(card) => card.reply.is_none(),
             None => self.predict_toggle() == Some(true) && !self.study.has_left_question(self.run),
@@ -146,7 +146,7 @@ impl<'a> Screen<'a> {
     }
 
     /// Returns whether a lecture shows a title slide, a placeholder or a captioned step.
-    pub fn is_on_own_slide(&self) -> bool {
+    pub(crate) fn is_on_own_slide(&self) -> bool {
         self.study.own_slide.is_some()
     }
 
@@ -176,7 +176,7 @@ impl<'a> Screen<'a> {
     }
 
     /// Returns whether the chart is the open tab, even if a panel covers it.
-    pub fn has_chart_tab(&self) -> bool {
+    pub(crate) fn has_chart_tab(&self) -> bool {
         self.tab() == Tab::Chart
     }
 
@@ -372,7 +372,7 @@ impl<'a> Screen<'a> {
 
     /// Returns the node that the diagrams highlight as selected. A node that the app selected is
     /// highlighted only while a bar shows its commands or Predict asks a question.
-    pub fn highlighted_node(&self) -> Option<u64> {
+    pub(crate) fn highlighted_node(&self) -> Option<u64> {
         let is_asked = self.shown_question().is_some();
         let has_bar = self.offers.actions.has_toolbar || self.offers.actions.keeps_node_bar;
         let is_highlighted = self.selection.is_user_selected || has_bar || is_asked;
@@ -403,7 +403,7 @@ impl<'a> Screen<'a> {
     }
 
     /// Returns whether the start page's actions are available.
-    pub fn has_start_actions(&self) -> bool {
+    pub(crate) fn has_start_actions(&self) -> bool {
         self.run.is_start_run() && self.offers.page.has_demonstrations
     }
 }

@@ -3,15 +3,15 @@ use super::search::{self, SearchVm};
 use super::why;
 use crate::action::Code;
 use crate::store::Store;
-pub use diagram::fixture::*;
+pub(crate) use diagram::fixture::*;
 
 impl Store {
-    pub fn search_results(&self) -> SearchVm {
+    pub(crate) fn search_results(&self) -> SearchVm {
         search::search(self.scene(), self.screen(), &self.selection.source)
     }
 
     /// Returns the Why panel as text. Conditions start with a colon, and messages with a caret.
-    pub fn why_text(&self) -> String {
+    pub(crate) fn why_text(&self) -> String {
         let vm = why::why(self.scene(), self.screen().answer().expect("the panel is open"));
         let message = |vm: &why::MessageVm| {
             let stops = vm.route.iter().flatten();
@@ -42,7 +42,7 @@ impl Store {
     }
 
     /// Types a query and waits for the search to end.
-    pub fn search_for(&mut self, query: &str) -> SearchVm {
+    pub(crate) fn search_for(&mut self, query: &str) -> SearchVm {
         self.reduce(Code::Search(Some(query.to_owned())));
         while let Some(work) = self.background_work() {
             self.reduce(work);
@@ -51,7 +51,7 @@ impl Store {
     }
 
     /// Types a query and presses Enter.
-    pub fn choose_result(&mut self, query: &str) {
+    pub(crate) fn choose_result(&mut self, query: &str) {
         self.search_for(query);
         self.reduce(Code::SubmitSearch);
         let action = self.search_results().submitted;

@@ -188,7 +188,7 @@ impl<'a> RunContext<'a> {
 
     /// Returns the elapsed part of a node's election timeout in percent, interpolated between
     /// ticks. Returns `None` if the node has no running election timer.
-    pub fn election_timer_percent(&self, node: &NodeView) -> Option<i32> {
+    pub(crate) fn election_timer_percent(&self, node: &NodeView) -> Option<i32> {
         let timer = Timer::of(node)?;
         Some((timer.elapsed_part(self.display_ms) * 100.0).round() as i32)
     }

@@ -122,6 +122,6 @@ pub(crate) fn minutes(id: &str) -> Option<u32> {
 ///
 /// # Errors
 /// Returns the first item of the list that is neither a lesson nor a URL.
-pub fn path_steps(path: &str) -> Result<Vec<PathStep>, String> {
+pub(crate) fn path_steps(path: &str) -> Result<Vec<PathStep>, String> {
     activity::path::steps(path, &|id| Some(locate(id)?.id))
 }

@@ -29,7 +29,7 @@ pub enum Tab {
 
 impl Tab {
     /// The tabs that Inspect holds.
-    pub const INSPECTORS: [Tab; 5] =
+    pub(crate) const INSPECTORS: [Tab; 5] =
         [Tab::Calls, Tab::Progress, Tab::Node, Tab::Quorum, Tab::Safety];
     pub const ALL: [Tab; 10] = [
         Tab::Network,

@@ -93,7 +93,7 @@ impl Store {
 
     /// Returns the name of the action that the Undo button reverts. In a lesson or an embed, the
     /// button never returns to a previous run.
-    pub fn undo_name(&self) -> Option<ActionName> {
+    pub(crate) fn undo_name(&self) -> Option<ActionName> {
         if self.undoes_edit() {
             return Some(ActionName::new(keys::ACTION_EDIT));
         }

@@ -43,7 +43,7 @@ const NOUNS: &[(&str, Key)] = &[
 
 /// A noun for an action, and the node that the action is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ActionName {
+pub(crate) struct ActionName {
     noun: Key,
     node: Option<NodeId>,
 }

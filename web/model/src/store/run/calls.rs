@@ -15,7 +15,7 @@ use std::rc::Rc;
 
 /// One call among the calls of a step.
 #[derive(Clone)]
-pub struct SelectedCall {
+pub(crate) struct SelectedCall {
     pub step: Rc<StepCalls>,
     pub index: usize,
     /// Whether the user, a link or a lesson chose the call. Otherwise it is the step's default.
@@ -23,14 +23,14 @@ pub struct SelectedCall {
 }
 
 impl SelectedCall {
-    pub fn call(&self) -> &Call {
+    pub(crate) fn call(&self) -> &Call {
         &self.step.calls[self.index]
     }
 }
 
 /// The state of Follow: its target and its current stop. Follow ends when anything else moves the
 /// run to another step.
-pub struct Following {
+pub(crate) struct Following {
     pub target: Target,
     pub journey: Journey,
     /// The index of the last stop that was shown.
@@ -78,7 +78,7 @@ impl CallsState {
 
 impl RunState {
     /// Returns the calls of the current step.
-    pub fn step_calls(&self) -> Rc<StepCalls> {
+    pub(crate) fn step_calls(&self) -> Rc<StepCalls> {
         let (state, position) = (&self.panels.calls, self.position());
         let is_current = state.is_current.replace(true);
         let mut latest = state.latest.borrow_mut();

@@ -18,19 +18,19 @@ use wording::speaker::Speaker;
 
 /// Determines the subject of the diagram, and finds the evidence for that subject.
 #[derive(Clone, Copy)]
-pub struct Illustration<'a> {
+pub(crate) struct Illustration<'a> {
     screen: Screen<'a>,
 }
 
 impl<'a> Screen<'a> {
-    pub fn illustration(self) -> Illustration<'a> {
+    pub(crate) fn illustration(self) -> Illustration<'a> {
         Illustration { screen: self }
     }
 }
 
 impl<'a> Illustration<'a> {
     /// Returns the subject of the lesson's card or of the Predict question.
-    pub fn subject(&self) -> Subject {
+    pub(crate) fn subject(&self) -> Subject {
         let Screen { study, view, .. } = self.screen;
         let card = study.lesson.as_ref().and_then(|it| it.current_subject(view.prefs.locale));
         match (card, self.screen.shown_question()) {

@@ -17,7 +17,7 @@ impl Screen<'_> {
     }
 
     /// Returns whether the drawing is the picture of the current card.
-    pub fn card_shows_inside(&self) -> bool {
+    pub(crate) fn card_shows_inside(&self) -> bool {
         self.card_field() == Some(LOOP_FIELD) && self.can_draw_inside() && !self.shows_tabs()
     }
 

@@ -68,7 +68,7 @@ impl Screen<'_> {
     }
 
     /// Returns whether the presenter has put the network beside the logs.
-    pub fn presents_network(&self) -> bool {
+    pub(crate) fn presents_network(&self) -> bool {
         match self.offers.page.presented_network {
             Some(PresentedNetwork::Remembered) => self.view.prefs.presents_network,
             Some(PresentedNetwork::OnRequest) => self.view.presentation.has_network_on_slides,

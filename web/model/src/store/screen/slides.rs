@@ -5,7 +5,7 @@ use crate::store::base::notice::Args;
 use std::ops::RangeInclusive;
 
 /// Maximum number of pictures in one archive, which the browser has to keep in memory.
-pub const MAX_PICTURES: usize = 200;
+pub(crate) const MAX_PICTURES: usize = 200;
 
 /// An action of the export.
 #[derive(Clone, Debug, PartialEq)]

@@ -207,7 +207,7 @@ impl Work<'_> {
 }
 
 /// The text of a saved run, split into its header lines and its script.
-pub struct SavedText<'a> {
+pub(crate) struct SavedText<'a> {
     header: Lines<'a>,
     script: &'a str,
 }
@@ -222,7 +222,7 @@ impl<'a> Deref for SavedText<'a> {
 
 impl<'a> SavedText<'a> {
     /// Splits the text. Returns `None` if it is too long or not in this format.
-    pub fn parse(text: &'a str) -> Option<Self> {
+    pub(crate) fn parse(text: &'a str) -> Option<Self> {
         if text.len() > MAX_BYTES {
             return None;
         }

@@ -5,7 +5,7 @@ mod result;
 #[cfg(test)]
 mod tests;
 
-pub use open::OpenAttempt;
+pub(crate) use open::OpenAttempt;
 pub use result::{ActivityResult, Score};
 
 use super::StudyState;
@@ -26,12 +26,12 @@ use course::link::Link;
 
 impl StudyState {
     /// Returns the attempt at the open lesson or its path.
-    pub fn current_attempt(&self) -> Option<&Attempt> {
+    pub(crate) fn current_attempt(&self) -> Option<&Attempt> {
         Some(&self.lesson.as_ref()?.attempt.as_ref()?.attempt)
     }
 
     /// Returns whether the open activity shows a result from a link. It then stores nothing.
-    pub fn shows_linked_result(&self) -> bool {
+    pub(crate) fn shows_linked_result(&self) -> bool {
         self.lesson.as_ref().is_some_and(Lesson::is_linked)
             || self.practice.as_ref().is_some_and(|practice| practice.attempt.is_linked)
     }

@@ -253,7 +253,7 @@ impl Predictor<'_> {
 
 impl StudyState {
     /// Returns the card of the question, if the run is at its position.
-    pub fn shown_question(&self, run: &RunState) -> Option<&QuestionCard> {
+    pub(crate) fn shown_question(&self, run: &RunState) -> Option<&QuestionCard> {
         self.question.as_ref().filter(|card| card.cursor == run.cursor())
     }
 

@@ -32,7 +32,7 @@ impl ValueVm {
         ValueVm { is_change: true, ..Self::plain(text) }
     }
 
-    pub fn full_text(&self) -> String {
+    pub(crate) fn full_text(&self) -> String {
         format!("{}{}", self.text, self.outcome)
     }
 }

@@ -9,7 +9,7 @@ use activity::{Attempt, Coursework, GivenAnswer};
 
 /// The attempt that a lesson or a practice set on screen belongs to.
 #[derive(Clone, Debug, PartialEq)]
-pub struct OpenAttempt {
+pub(crate) struct OpenAttempt {
     pub attempt: Attempt,
     /// Whether the attempt is from a result link, so that it might be somebody else's.
     pub(crate) is_linked: bool,
