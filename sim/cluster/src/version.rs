@@ -29,8 +29,8 @@ impl SimulatorVersion {
         self >= Self::V2
     }
 
-    /// Returns whether entries that were applied in the same Ready as a snapshot are compacted after
-    /// `Advance`, instead of at the next snapshot.
+    /// Returns whether entries that were applied in the same Ready as a snapshot are compacted
+    /// after `Advance`, instead of at the next snapshot.
     pub(crate) fn compacts_after_advance(self) -> bool {
         self >= Self::V2
     }
@@ -45,8 +45,8 @@ impl SimulatorVersion {
         self >= Self::V3
     }
 
-    /// Returns whether a forwarded message travels on the link of the node that forwards it, instead
-    /// of that of the node in its `From` field.
+    /// Returns whether a forwarded message travels on the link of the node that forwards it,
+    /// instead of that of the node in its `From` field.
     pub(crate) fn forwards_on_own_link(self) -> bool {
         self >= Self::V4
     }
