@@ -69,6 +69,8 @@ pub struct EmbedOptions {
     /// Whether the host page stores the learner's state. The progress in this browser is then
     /// neither read nor written, because students share computers.
     pub has_host_state: bool,
+    /// Whether that state has the learner's earlier work.
+    pub has_host_work: bool,
     /// Whether the compact embed layout is used. A standalone app also uses it if the options
     /// select only some panes or controls.
     pub is_embedded: bool,

@@ -58,6 +58,9 @@ pub struct StudyOffers {
     /// Whether a host page records the score of this one activity. The learner then has to confirm
     /// each answer, and there are no links to other activities.
     pub is_graded_by_host: bool,
+    /// Whether the work in the options is the learner's own, which a host page has kept. Any other
+    /// work is a result from a link.
+    pub resumes_own_work: bool,
 }
 
 impl StudyOffers {
@@ -91,6 +94,7 @@ impl StudyOffers {
             counts_attempts: !is_presenting && !options.has_host_state,
             stores_progress: !options.has_host_state,
             is_graded_by_host: options.has_host_state,
+            resumes_own_work: options.has_host_work,
         }
     }
 }

@@ -207,6 +207,7 @@ impl Options {
         }
         if let Some(state) = value_of("state") {
             options.embed.has_host_state = true;
+            options.embed.has_host_work = !state.is_empty();
             if !state.is_empty() && options.set_state(state).is_none() {
                 options.notices.push(option_error(keys::OPTION_STATE, Vec::new()));
             }

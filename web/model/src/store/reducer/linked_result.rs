@@ -9,7 +9,7 @@ impl Store {
     /// Returns the run of the result link whose challenge is being opened.
     pub(super) fn linked_run(&self) -> Option<&ChallengeRun> {
         match self.pending.as_ref()?.state.as_ref()? {
-            ResultLink::Challenge(run) if !self.offers().study.is_graded_by_host => Some(run),
+            ResultLink::Challenge(run) if !self.offers().study.resumes_own_work => Some(run),
             _ => None,
         }
     }

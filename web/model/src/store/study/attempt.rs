@@ -221,7 +221,7 @@ impl Attempts<'_> {
     /// Returns whether an attempt from the options is a result to view. With a host page's `state`,
     /// it is the learner's own work instead.
     pub(in crate::store) fn is_linked_result(&self, attempt: &Attempt) -> bool {
-        !self.offers.is_graded_by_host && !attempt.is_blank()
+        !self.offers.resumes_own_work && !attempt.is_blank()
     }
 
     /// Opens an attempt from a link, a reload or a host page.

@@ -48,6 +48,16 @@ fn a_result_link_is_shown_as_one_and_stores_nothing() {
     }
 }
 
+/// The pages of a SCORM package have an empty `state`.
+#[test]
+fn a_result_link_is_also_shown_as_one_in_a_package() {
+    let challenge = challenge_link(CHALLENGE, 11, SOLUTION, false);
+    for link in [finished_elsewhere(EXAM).1, finished_elsewhere(PRACTICE).1, challenge] {
+        let tab = Browser::default().open(&format!("state=&{}", link.trim_start_matches('?')));
+        assert!(tab.card().linked.is_some(), "{link}");
+    }
+}
+
 #[test]
 fn the_reader_of_a_result_starts_without_its_answers() {
     for activity in [EXAM, PATH, PRACTICE] {
