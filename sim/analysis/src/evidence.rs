@@ -13,7 +13,7 @@ mod repairs;
 #[cfg(test)]
 mod tests;
 
-pub use backoff::{Backoff, BackoffPart};
+pub use backoff::{BackoffPart, HandledRejection};
 pub use count::{Count, Decision, Half, Outcome, Part, VoterSet};
 pub use history::{Bar, History, Witness};
 pub use message::{Delivery, Effect, deliveries, delivery_of, last_delivery, next_to_arrive};

@@ -46,7 +46,7 @@ fn logs_match_the_paper() {
 
 /// The work that the leader n1 needs to make all logs equal.
 #[derive(Default)]
-struct Repair {
+struct Cost {
     /// The number of rejections from each of n2 to n7.
     rejections: [u64; 6],
     /// The number of entries that the followers truncated.
@@ -54,9 +54,9 @@ struct Repair {
 }
 
 /// Runs the scenario for ten seconds, asserts that all logs are repaired, and returns the cost.
-fn repair(probe: ProbeStrategy, seed: Option<u64>) -> Repair {
+fn repair(probe: ProbeStrategy, seed: Option<u64>) -> Cost {
     let mut timeline = figure_7(probe, seed);
-    let mut repair = Repair::default();
+    let mut repair = Cost::default();
     while timeline.lab().now_ms() < 10_000 {
         assert!(timeline.step());
         for event in timeline.events() {

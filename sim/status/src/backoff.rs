@@ -2,7 +2,7 @@
 
 use cluster::event::LogEvent;
 use raft_core::{Index, ProbeStrategy, ProgressState};
-use timeline::journal::Retreat;
+use timeline::journal::Backoff;
 
 /// What has decided where a rejection puts `Next`. The cases are the branches of `MaybeDecrTo`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,8 +46,8 @@ impl BackoffCase {
         }
     }
 
-    pub fn of_retreat(retreat: &Retreat) -> Self {
-        let Retreat { state, strategy, rejected, hint, search, next_after, .. } = *retreat;
+    pub fn of_backoff(backoff: &Backoff) -> Self {
+        let Backoff { state, strategy, rejected, hint, search, next_after, .. } = *backoff;
         Self::of(&Values { state, strategy, rejected, hint: hint.index, search, next_after })
     }
 

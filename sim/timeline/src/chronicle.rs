@@ -11,7 +11,7 @@ use cluster::input::MessageId;
 use cluster::view::MessageView;
 use imbl::Vector;
 use litemap::LiteMap;
-use raft_core::{Index, MessageType, NodeId, ProgressState, StateType, Term};
+use raft_core::{Index, MessageType, NodeId, StateType, Term};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -69,25 +69,6 @@ pub struct Loss {
     pub reason: LossReason,
 }
 
-/// A rejected append that made a leader lower a follower's `Next`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Backoff {
-    /// The position of the step in which the leader handled the rejection.
-    pub position: usize,
-    /// The leader that handled the rejection.
-    pub leader: NodeId,
-    /// The follower that rejected the append.
-    pub follower: NodeId,
-    /// The `RejectHint` of the response.
-    pub hint: Index,
-    /// The state of the follower's `Progress` before the rejection.
-    pub state: ProgressState,
-    /// `Next` before the rejection.
-    pub next_before: Index,
-    /// `Next` after the rejection.
-    pub next_after: Index,
-}
-
 /// The messages of a run, in the order in which they were sent.
 #[derive(Clone, Copy, Debug)]
 pub struct Flights<'a>(&'a Vector<Flight>);
@@ -141,8 +122,6 @@ pub struct Chronicle {
     /// The positions at which the clock was turned on or off, in order.
     clock_changes: Vec<usize>,
     requests: RequestSpans,
-    /// All backoffs, oldest first.
-    backoffs: Vec<Backoff>,
     /// Each position at which a log grew longer than any before it, with its last index.
     longest_logs: Vector<(usize, Index)>,
     changes: Changes,
@@ -193,12 +172,6 @@ impl Chronicle {
     /// Iterates over the client requests, in the order in which they were sent.
     pub fn requests(&self) -> impl DoubleEndedIterator<Item = RequestSpan> + '_ {
         self.requests.iter()
-    }
-
-    /// Returns the backoffs up to and including `position`, oldest first.
-    pub(crate) fn backoffs_until(&self, position: usize) -> &[Backoff] {
-        let count = self.backoffs.partition_point(|backoff| backoff.position <= position);
-        &self.backoffs[..count]
     }
 
     /// Iterates over the messages that were lost up to and including `position`, newest first. It
@@ -285,24 +258,6 @@ impl Chronicle {
                 Event::Log(LogEvent::Appended { last, .. }) => {
                     self.record_log_length(position, *last);
                 }
-                &Event::Log(LogEvent::RejectHandled {
-                    leader,
-                    follower,
-                    hint,
-                    state,
-                    next_before,
-                    next_after,
-                    stale: false,
-                    ..
-                }) => self.backoffs.push(Backoff {
-                    position,
-                    leader,
-                    follower,
-                    hint,
-                    state,
-                    next_before,
-                    next_after,
-                }),
                 _ => {}
             }
         }
@@ -317,7 +272,6 @@ impl Chronicle {
         self.longest_logs.truncate(kept);
         self.losses.truncate(partition_point(&self.losses, |loss| loss.position <= position));
         self.clock_changes.retain(|at| *at <= position);
-        self.backoffs.truncate(self.backoffs_until(position).len());
         for (_, spans) in &mut self.spans {
             spans.retain(|span| span.from <= position);
         }

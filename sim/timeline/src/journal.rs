@@ -109,7 +109,7 @@ pub enum Fact {
     TimerExpired(Arc<[Timer]>),
     Rejected(Arc<Rejection>),
     /// The leader has handled a rejection.
-    BackedOff(Arc<Retreat>),
+    BackedOff(Arc<Backoff>),
     /// The follower has accepted an append whose previous entry is at `index`.
     Matched {
         index: Index,
@@ -164,7 +164,7 @@ pub struct Rejection {
 
 /// What a leader has made of a rejection.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Retreat {
+pub struct Backoff {
     pub follower: NodeId,
     /// The `prevLogIndex` of the rejected append.
     pub rejected: Index,

@@ -27,7 +27,7 @@ mod trace_export;
 pub use branch::Branch;
 pub use changes::Variable;
 pub use chronicle::Loss;
-pub use chronicle::{Backoff, Chronicle, Flight, Flights, MessageOutcome, Span};
+pub use chronicle::{Chronicle, Flight, Flights, MessageOutcome, Span};
 pub use event_kinds::EventKinds;
 pub use find::{Direction, EventFilter};
 pub use inputs::Inputs;

@@ -5,7 +5,7 @@ use raft_core::{Index, NodeId, ProbeStrategy, ProgressState};
 use status::BackoffCase;
 use story::format::Depth;
 use story::rich_text::{join_sentences, plain};
-use timeline::journal::{Rejection, Retreat};
+use timeline::journal::{Backoff, Rejection};
 use wording::arg::Arg;
 use wording::speaker::Speaker;
 use wording::typed_args;
@@ -26,17 +26,17 @@ pub enum BackoffPart {
 
 /// The latest rejection of a repair, together with the leader's reaction to it.
 #[derive(Clone, Copy)]
-pub struct Backoff<'a> {
+pub struct HandledRejection<'a> {
     pub follower: NodeId,
     pub rejection: &'a Rejection,
-    pub retreat: &'a Retreat,
+    pub backoff: &'a Backoff,
 }
 
 impl Evidence {
     /// Returns the backoff in the step at `position`, if the evidence has no other repair.
-    pub fn backoff_at(&self, position: usize) -> Option<Backoff<'_>> {
+    pub fn rejection_handled_at(&self, position: usize) -> Option<HandledRejection<'_>> {
         match &self.repairs[..] {
-            [only] if only.retreated_at == Some(position) => only.backoff(),
+            [only] if only.backed_off_at == Some(position) => only.handled_rejection(),
             _ => None,
         }
     }
@@ -44,14 +44,14 @@ impl Evidence {
 
 impl Repair {
     /// Returns the backoff from the latest rejection, until the follower responds to the retry.
-    pub fn backoff(&self) -> Option<Backoff<'_>> {
-        let (rejection, retreat) = (self.last(), self.retreats.last()?);
-        let is_its_reaction = (retreat.rejected, retreat.hint) == (rejection.index, rejection.hint);
+    pub fn handled_rejection(&self) -> Option<HandledRejection<'_>> {
+        let (rejection, backoff) = (self.last(), self.backoffs.last()?);
+        let is_its_reaction = (backoff.rejected, backoff.hint) == (rejection.index, rejection.hint);
         // While a snapshot is pending, no retry follows.
         let has_effect =
-            retreat.next_after < retreat.next_before && retreat.state != ProgressState::Snapshot;
-        let backoff = Backoff { follower: self.follower, rejection, retreat };
-        (is_its_reaction && has_effect && self.matched.is_none()).then_some(backoff)
+            backoff.next_after < backoff.next_before && backoff.state != ProgressState::Snapshot;
+        let handled = HandledRejection { follower: self.follower, rejection, backoff };
+        (is_its_reaction && has_effect && self.matched.is_none()).then_some(handled)
     }
 
     /// Returns the entries that the follower has skipped to find its latest hint.
@@ -66,7 +66,7 @@ fn skipped_by_follower(rejection: &Rejection) -> Option<(Index, Index)> {
     (has_searched && rejection.hint.index < start).then_some((rejection.hint.index + 1, start))
 }
 
-impl Backoff<'_> {
+impl HandledRejection<'_> {
     /// Returns the parts that have happened, each with its letter.
     pub fn parts(self) -> Vec<(char, BackoffPart)> {
         let all = [
@@ -74,25 +74,25 @@ impl Backoff<'_> {
             (BackoffPart::Hint, self.uses_hint()),
             (BackoffPart::Search, self.skipped_by_leader().is_some()),
             (BackoffPart::Next, true),
-            (BackoffPart::Snapshot, self.retreat.next_after_snapshot.is_some()),
+            (BackoffPart::Snapshot, self.backoff.next_after_snapshot.is_some()),
         ];
         let parts = all.into_iter().filter(|(_, has_happened)| *has_happened);
         ('A'..).zip(parts.map(|(part, _)| part)).collect()
     }
 
     pub fn uses_hint(self) -> bool {
-        self.retreat.state == ProgressState::Probe
-            && self.retreat.strategy != ProbeStrategy::Decrement
+        self.backoff.state == ProgressState::Probe
+            && self.backoff.strategy != ProbeStrategy::Decrement
     }
 
     pub fn skipped_by_leader(self) -> Option<(Index, Index)> {
-        let Retreat { hint, search, .. } = *self.retreat;
+        let Backoff { hint, search, .. } = *self.backoff;
         (self.uses_hint() && search < hint.index).then_some((search + 1, hint.index))
     }
 
     /// Returns the sentence of each part, with its letter.
     pub fn explanation(self, speaker: &Speaker) -> Vec<(char, String)> {
-        let (rejection, retreat) = (self.rejection, self.retreat);
+        let (rejection, backoff) = (self.rejection, self.backoff);
         let (own, theirs) = rejection.terms.unwrap_or_default();
         let [match_name, next_name] = speaker.step.progress_names();
         let explain = |(letter, part)| {
@@ -110,17 +110,17 @@ impl Backoff<'_> {
                 theirs,
                 match_name,
                 next_name,
-                hint = retreat.hint.index,
-                hint_term = retreat.hint.term,
-                search = retreat.search,
+                hint = backoff.hint.index,
+                hint_term = backoff.hint.term,
+                search = backoff.search,
                 entries = Arg::Indexes(first, last),
                 count = last + 1 - first,
-                before = retreat.next_before,
-                next = retreat.next_after,
-                previous = retreat.next_after - 1,
-                after = retreat.next_after_snapshot.unwrap_or(0)
+                before = backoff.next_before,
+                next = backoff.next_after,
+                previous = backoff.next_after - 1,
+                after = backoff.next_after_snapshot.unwrap_or(0)
             ];
-            let skips = self.uses_hint() && retreat.next_after + 1 < retreat.next_before;
+            let skips = self.uses_hint() && backoff.next_after + 1 < backoff.next_before;
             let mut sentences = vec![speaker.say(self.sentence(part), args)?];
             if part == BackoffPart::Next && skips && speaker.step.depth == Depth::Paper {
                 sentences.extend(speaker.say(keys::TOLD_PAPER_BY_ONE, args));
@@ -131,13 +131,13 @@ impl Backoff<'_> {
     }
 
     fn sentence(self, part: BackoffPart) -> Key {
-        let (rejection, retreat) = (self.rejection, self.retreat);
-        let case = BackoffCase::of_retreat(retreat);
+        let (rejection, backoff) = (self.rejection, self.backoff);
+        let case = BackoffCase::of_backoff(backoff);
         match part {
             BackoffPart::Check if rejection.terms.is_some() => keys::BACKOFF_OTHER_TERM,
             BackoffPart::Check => keys::BACKOFF_NO_ENTRY,
-            BackoffPart::Hint if retreat.hint.index == 0 => keys::BACKOFF_HINT_ZERO,
-            BackoffPart::Hint if retreat.hint.term == 0 => keys::BACKOFF_HINT_INDEX,
+            BackoffPart::Hint if backoff.hint.index == 0 => keys::BACKOFF_HINT_ZERO,
+            BackoffPart::Hint if backoff.hint.term == 0 => keys::BACKOFF_HINT_INDEX,
             BackoffPart::Hint if skipped_by_follower(rejection).is_some() => {
                 keys::BACKOFF_HINT_SEARCHED
             }
@@ -145,8 +145,8 @@ impl Backoff<'_> {
             BackoffPart::Search => keys::BACKOFF_SEARCH,
             BackoffPart::Next if case == BackoffCase::ToMatch => keys::BACKOFF_TO_MATCH,
             BackoffPart::Next if case == BackoffCase::AboveMatch => keys::BACKOFF_LIMITED,
-            BackoffPart::Next if retreat.next_after_snapshot.is_some() => keys::BACKOFF_MOVES,
-            BackoffPart::Next if retreat.next_after == 1 => keys::BACKOFF_FROM_START,
+            BackoffPart::Next if backoff.next_after_snapshot.is_some() => keys::BACKOFF_MOVES,
+            BackoffPart::Next if backoff.next_after == 1 => keys::BACKOFF_FROM_START,
             BackoffPart::Next if case == BackoffCase::Decrement => keys::BACKOFF_BY_ONE,
             BackoffPart::Next => keys::BACKOFF_RETRY,
             BackoffPart::Snapshot => keys::BACKOFF_SNAPSHOT,

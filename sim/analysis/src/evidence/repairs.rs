@@ -3,7 +3,7 @@ use super::{Content, Found, Interval, Kind};
 use cluster::view::NodeView;
 use raft_core::{Index, NodeId, ProgressState};
 use std::sync::Arc;
-use timeline::journal::{Fact, Rejection, Removal, Retreat, Topic};
+use timeline::journal::{Backoff, Fact, Rejection, Removal, Topic};
 
 /// A leader's search for the last entry of a follower that matches its own log.
 #[derive(Clone, Debug, PartialEq)]
@@ -12,9 +12,9 @@ pub struct Repair {
     /// The rejections at ever lower indexes, oldest first. There is at least one.
     pub rejections: Vec<Arc<Rejection>>,
     /// What the leader has made of them so far, oldest first.
-    pub retreats: Vec<Arc<Retreat>>,
+    pub backoffs: Vec<Arc<Backoff>>,
     /// The position of the last of those.
-    pub retreated_at: Option<usize>,
+    pub backed_off_at: Option<usize>,
     /// The index of the previous entry in the append that the follower has accepted.
     pub matched: Option<Index>,
     started_at: usize,
@@ -38,7 +38,7 @@ impl Repair {
 
     /// Returns the match, or else the entry that the leader has chosen to check next.
     pub fn end(&self) -> Option<Index> {
-        let probed = self.retreats.last().map(|it| it.next_after.saturating_sub(1));
+        let probed = self.backoffs.last().map(|it| it.next_after.saturating_sub(1));
         self.matched.or(probed).filter(|index| *index < self.last().index)
     }
 }
@@ -67,8 +67,8 @@ impl Interval<'_> {
         let mut repair = Repair {
             follower,
             rejections: Vec::new(),
-            retreats: Vec::new(),
-            retreated_at: None,
+            backoffs: Vec::new(),
+            backed_off_at: None,
             matched: None,
             started_at: 0,
             changed_at: latest.position,
@@ -78,9 +78,9 @@ impl Interval<'_> {
             match (&note.fact, repair.rejections.last()) {
                 (Fact::Acknowledged, None) => {}
                 (Fact::Matched { index }, None) => repair.matched = Some(*index),
-                (Fact::BackedOff(retreat), _) => {
-                    repair.retreats.push(retreat.clone());
-                    repair.retreated_at.get_or_insert(note.position);
+                (Fact::BackedOff(backoff), _) => {
+                    repair.backoffs.push(backoff.clone());
+                    repair.backed_off_at.get_or_insert(note.position);
                 }
                 (Fact::Rejected(rejection), _) => {
                     repair.rejections.push(rejection.clone());
@@ -90,7 +90,7 @@ impl Interval<'_> {
             }
         }
         repair.rejections.reverse();
-        repair.retreats.reverse();
+        repair.backoffs.reverse();
         let Rejection { leader, term, .. } = **repair.rejections.first()?;
         let progress = self.node(leader)?.progress.iter().find(|it| it.follower == follower);
         let is_probing = progress.is_some_and(|it| it.state == ProgressState::Probe);

@@ -4,7 +4,7 @@ use super::History;
 use super::elections::StepDown;
 use super::operation::{Effect, Fate, OperationId};
 use super::periods::Wait;
-use super::repairs::{Discard, Repair};
+use super::repairs::{CatchUp, Discard};
 use super::replay::Step;
 use super::transfers::TransferEnd;
 use cluster::event::{
@@ -98,9 +98,9 @@ pub(super) enum Happening {
     Unsynced(NodeId, Vec<OperationId>),
     /// A follower discards entries, but does not catch up in the same step.
     Discard(NodeId, Discard),
-    CaughtUp(Box<Repair>),
+    CaughtUp(Box<CatchUp>),
     /// A repair has ended while newer steady writes are in flight.
-    KeepsUp(Box<Repair>),
+    KeepsUp(Box<CatchUp>),
     ReadEnded {
         id: OperationId,
         node: NodeId,
@@ -278,7 +278,7 @@ impl Happening {
         }
     }
 
-    pub(super) fn repair(&self) -> Option<&Repair> {
+    pub(super) fn repair(&self) -> Option<&CatchUp> {
         match self {
             Happening::CaughtUp(repair) | Happening::KeepsUp(repair) => Some(repair),
             _ => None,

@@ -30,7 +30,7 @@ impl Discard {
 }
 
 #[derive(Clone, Default)]
-pub(super) struct Repair {
+pub(super) struct CatchUp {
     pub follower: NodeId,
     /// The number of appends that it has rejected. The leader might have ignored some as stale.
     pub rejections: usize,
@@ -64,13 +64,13 @@ enum Prompt {
     Sent(MessageId),
 }
 
-impl Repair {
+impl CatchUp {
     /// Returns the discard of the step in which the follower has caught up.
     pub(super) fn final_discard(&self) -> Option<&Discard> {
         self.discard.as_ref().filter(|(_, has_row)| !has_row).map(|(discard, _)| discard)
     }
 
-    pub(super) fn is_like(&self, other: &Repair) -> bool {
+    pub(super) fn is_like(&self, other: &CatchUp) -> bool {
         (self.rejections, self.gap, self.final_discard())
             == (other.rejections, other.gap, other.final_discard())
     }
@@ -79,7 +79,7 @@ impl Repair {
 /// The repairs in progress.
 #[derive(Clone, Default)]
 pub(super) struct Repairs {
-    open: BTreeMap<NodeId, Repair>,
+    open: BTreeMap<NodeId, CatchUp>,
     /// The term and the last index of the latest append that has not reached each node.
     lost: LiteMap<NodeId, (Term, Index)>,
     /// The latest term in which an append to each running node has overtaken another.
@@ -290,8 +290,8 @@ impl Repairs {
         happenings.extend(ended.map(|(_, repair)| Happening::KeepsUp(Box::new(repair))));
     }
 
-    fn of(&mut self, follower: NodeId) -> &mut Repair {
-        self.open.entry(follower).or_insert_with(|| Repair { follower, ..Repair::default() })
+    fn of(&mut self, follower: NodeId) -> &mut CatchUp {
+        self.open.entry(follower).or_insert_with(|| CatchUp { follower, ..CatchUp::default() })
     }
 }
 

@@ -6,7 +6,7 @@ use super::elections::StepDown;
 use super::happening::{Happening, Note, ReadEnd};
 use super::operation::{Effect, Fate, Loss, OperationId, Revocation};
 use super::periods::{PeriodText, Wait};
-use super::repairs::{Discard, Gap, Repair};
+use super::repairs::{CatchUp, Discard, Gap};
 use super::transfers::TransferEnd;
 use cluster::event::{Event, RetryReason};
 use i18n::keys::{self, Key};
@@ -221,7 +221,7 @@ impl View<'_> {
         draft(kind, keys::ROW_EVENT, typed_args![text = without_full_stop(&text)])
     }
 
-    fn caught_up(&self, repair: &Repair) -> Draft {
+    fn caught_up(&self, repair: &CatchUp) -> Draft {
         let (discard, rejections) = (repair.final_discard(), repair.rejections);
         let sentence = match (discard, rejections) {
             (None, 0) => keys::ROW_CATCHES_UP,

@@ -1,5 +1,5 @@
 //! Records rejected appends, the match that ends them, and removed entries.
-use super::{Cause, Fact, Recorder, Rejection, Removal, Retreat, Topic};
+use super::{Backoff, Cause, Fact, Recorder, Rejection, Removal, Topic};
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent, TruncateReason};
 use cluster::view::{EntryView, MessageView, NodeView};
 use raft_core::{EntryId, MessageType, NodeId, ProgressState, RaftEvent, StateType};
@@ -47,7 +47,7 @@ impl Recorder<'_> {
                 self.record_rejection(follower, rejection);
             }
             Event::Log(ref event @ LogEvent::RejectHandled { .. }) => {
-                self.record_retreat(event, later)
+                self.record_backoff(event, later)
             }
             Event::Log(LogEvent::ProgressChanged { follower, ref before, ref after, .. })
                 if before.state == ProgressState::Probe && before.matched < after.matched =>
@@ -73,7 +73,7 @@ impl Recorder<'_> {
         }
     }
 
-    fn record_retreat(&mut self, event: &LogEvent, later: &[Event]) {
+    fn record_backoff(&mut self, event: &LogEvent, later: &[Event]) {
         let LogEvent::RejectHandled {
             leader,
             follower,
@@ -105,7 +105,7 @@ impl Recorder<'_> {
             _ => None,
         });
         let hint = EntryId { index: hint, term: hint_term };
-        let retreat = Retreat {
+        let backoff = Backoff {
             follower,
             rejected,
             hint,
@@ -116,7 +116,7 @@ impl Recorder<'_> {
             next_after,
             next_after_snapshot,
         };
-        self.add(topic, Fact::BackedOff(Arc::new(retreat)));
+        self.add(topic, Fact::BackedOff(Arc::new(backoff)));
     }
 
     /// Returns the latest rejection of a follower, unless its repair has been superseded.

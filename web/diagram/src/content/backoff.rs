@@ -15,7 +15,7 @@ use raft_core::{EntryId, Index, MessageType, ProbeStrategy, ProgressState};
 
 /// The checks in a follower's log, and the moves of `Next` that they have caused.
 #[derive(Default)]
-pub(crate) struct Backoff {
+pub(crate) struct Probes {
     /// Oldest first. There is at least one.
     pub rejected: Vec<Index>,
     /// Those of `rejected` at which the log still is as the check has found it.
@@ -41,7 +41,7 @@ pub(crate) struct Search {
 /// The backoff, hints and captions that a lane shows about rejected appends.
 #[derive(Default)]
 pub(super) struct Rejections {
-    pub backoff: Option<Backoff>,
+    pub backoff: Option<Probes>,
     pub hints: Vec<Index>,
     pub search: Option<Search>,
     /// The entries that the captions name.
@@ -68,7 +68,7 @@ impl Rejections {
         }
         let mut rejections = Rejections::default();
         let is_narrated = context.narrated.nodes.contains(&node.id);
-        let latest = repair.and_then(Repair::backoff);
+        let latest = repair.and_then(Repair::handled_rejection);
         // The block for a pending snapshot replaces the backoff that led to it, after their step.
         let has_slab = progress.is_some_and(|it| it.pending_snapshot.is_some());
         if let Some(repair) = repair
@@ -77,7 +77,7 @@ impl Rejections {
             rejections.add_backoff(context, node, repair, progress);
         }
         let is_hint_unused = repair
-            .and_then(|it| it.retreats.last())
+            .and_then(|it| it.backoffs.last())
             .is_some_and(|it| it.state == ProgressState::Replicate);
         if !is_hint_unused && (repair.is_some() || is_narrated || !context.narrated.is_leading) {
             rejections.add_hint(context, node, repair, deleted);
@@ -116,18 +116,18 @@ impl Rejections {
         if progress.is_some_and(|it| Some(it.matched) > repair.matched) {
             return Rejections::default();
         }
-        let backoff = Backoff {
+        let backoff = Probes {
             rejected: repair.rejections.iter().map(|it| it.index).collect(),
             end: repair.end(),
             has_agreed: true,
-            ..Backoff::default()
+            ..Probes::default()
         };
         let captions = Vec::from_iter(agreement(context, repair));
         Rejections { backoff: Some(backoff), captions, ..Rejections::default() }
     }
 
     fn add_letters(&mut self, context: &DiagramContext, node: &NodeView) {
-        let backoff = context.run.evidence.repairs.first().and_then(Repair::backoff);
+        let backoff = context.run.evidence.repairs.first().and_then(Repair::handled_rejection);
         if context.narrated.has_letters
             && let Some(backoff) = backoff
             && [backoff.follower, backoff.rejection.leader].contains(&node.id)
@@ -140,7 +140,7 @@ impl Rejections {
     }
 
     /// Labels the last arc, unless a caption counts the arcs of a finished repair.
-    fn add_move(&mut self, context: &DiagramContext, latest: Option<evidence::Backoff>) {
+    fn add_move(&mut self, context: &DiagramContext, latest: Option<evidence::HandledRejection>) {
         let arcs = self.backoff.as_ref().filter(|it| !it.has_total);
         let Some(&(before, after)) = arcs.and_then(|it| it.moves.last()) else {
             return;
@@ -149,7 +149,7 @@ impl Rejections {
         let wordings = vec![format!("{name} {before} → {after}"), format!("{before} → {after}")];
         self.captions
             .push(Caption::at(Anchor::Track(before), wordings).of_part(BackoffPart::Next).bad());
-        if let Some(next) = latest.and_then(|it| it.retreat.next_after_snapshot) {
+        if let Some(next) = latest.and_then(|it| it.backoff.next_after_snapshot) {
             let wording =
                 context.fill(keys::PICTURE_REJECT_SNAPSHOT, args![next = format!("{name} {next}")]);
             self.captions.push(
@@ -228,7 +228,7 @@ impl Rejections {
         };
         let failed = repair.rejections.iter().map(|it| &**it).filter(still_fails);
         let mut moves =
-            Vec::from_iter(repair.retreats.iter().map(|it| (it.next_before, it.next_after)));
+            Vec::from_iter(repair.backoffs.iter().map(|it| (it.next_before, it.next_after)));
         if still_fails(&repair.last()) {
             self.captions.extend(reason(context, repair.last()));
         }
@@ -248,15 +248,15 @@ impl Rejections {
         if has_moved_on && !has_total && !context.run.evidence.is_summary {
             moves.clear();
         }
-        let retreat = repair.backoff().map(|it| it.retreat);
-        self.backoff = Some(Backoff {
+        let backoff = repair.handled_rejection().map(|it| it.backoff);
+        self.backoff = Some(Probes {
             rejected,
             failed: failed.map(|it| it.index).collect(),
             end: repair.end(),
             has_agreed,
             has_total,
             moves,
-            snapshot_move: retreat.and_then(|it| Some((it.next_after, it.next_after_snapshot?))),
+            snapshot_move: backoff.and_then(|it| Some((it.next_after, it.next_after_snapshot?))),
         });
     }
 
@@ -282,17 +282,18 @@ impl Rejections {
     /// Adds the leader's search from the hinted index back to its last entry whose term is at most
     /// the hinted term.
     fn add_search(&mut self, context: &DiagramContext, node: &NodeView) {
-        let mut backoffs = context.run.evidence.repairs.iter().filter_map(Repair::backoff);
+        let mut backoffs =
+            context.run.evidence.repairs.iter().filter_map(Repair::handled_rejection);
         if let Some(backoff) =
             backoffs.find(|it| it.rejection.leader == node.id && is_told(context, *it))
             && let Some(skipped) = backoff.skipped_by_leader()
         {
-            let args = args![skipped = labels::range(skipped), term = backoff.retreat.hint.term];
+            let args = args![skipped = labels::range(skipped), term = backoff.backoff.hint.term];
             let wording = context.fill(keys::PICTURE_REJECT_SKIPPED, args);
             self.captions
                 .push(Caption::at(Anchor::Search, vec![wording]).of_part(BackoffPart::Search));
             self.search = Some(Search { skipped, part: BackoffPart::Search });
-            self.named.push(backoff.retreat.search);
+            self.named.push(backoff.backoff.search);
         }
     }
 }
@@ -384,7 +385,7 @@ fn reason(context: &DiagramContext, rejection: &Rejection) -> Option<Caption> {
 }
 
 /// Returns whether a backoff is in this step, or its explanation is still on screen.
-fn is_told(context: &DiagramContext, backoff: evidence::Backoff) -> bool {
+fn is_told(context: &DiagramContext, backoff: evidence::HandledRejection) -> bool {
     let is_own = |event: &LogEvent| matches!(*event, LogEvent::RejectHandled { follower, stale: false, .. } if follower == backoff.follower);
     context.narrated.has_letters || context.run.log_events().any(is_own)
 }

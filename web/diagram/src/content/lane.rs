@@ -1,5 +1,5 @@
 //! What the lane of one node shows.
-use super::backoff::{Backoff, Rejections, Search};
+use super::backoff::{Probes, Rejections, Search};
 use super::call::CallChanges;
 use super::caption::Caption;
 use super::client::Client;
@@ -32,7 +32,7 @@ pub(crate) struct Lane {
     pub log: Span,
     pub snapshot: Option<Snapshot>,
     pub progress: Option<Progress>,
-    pub backoff: Option<Backoff>,
+    pub backoff: Option<Probes>,
     /// The indexes that the hints of the backoff have named.
     pub hints: Vec<Index>,
     pub search: Option<Search>,

@@ -5,7 +5,7 @@ use super::lane::Placed;
 use super::mark::{Group, Role, Shape};
 use super::strip::row_above_cells;
 use super::symbol::Symbol;
-use crate::content::backoff::Backoff;
+use crate::content::backoff::Probes;
 use crate::layout::geometry::{Point, Rect};
 use analysis::evidence::BackoffPart;
 use raft_core::Index;
@@ -56,7 +56,7 @@ pub(super) fn sign_area(at: Point) -> Rect {
     Rect::around(at, SIGN_RADIUS, SIGN_RADIUS)
 }
 
-fn draw_checks(canvas: &mut Canvas, placed: Placed, backoff: &Backoff) {
+fn draw_checks(canvas: &mut Canvas, placed: Placed, backoff: &Probes) {
     let passed = if backoff.has_agreed { backoff.end } else { None };
     for index in backoff.failed.iter().copied().chain(passed) {
         let (at, group) =
@@ -73,7 +73,7 @@ fn draw_checks(canvas: &mut Canvas, placed: Placed, backoff: &Backoff) {
 
 /// Draws an arc for each move of `Next`, from an outline of its old caret. Each has its own group,
 /// so that only the new one appears with a delay.
-fn draw_moves(canvas: &mut Canvas, placed: Placed, backoff: &Backoff) {
+fn draw_moves(canvas: &mut Canvas, placed: Placed, backoff: &Probes) {
     let Some(y) = placed.rows.track else {
         return;
     };

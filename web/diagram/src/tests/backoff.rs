@@ -89,7 +89,7 @@ fn lettered(script: &str) -> String {
     let parts = context
         .run
         .evidence
-        .backoff_at(run.position())
+        .rejection_handled_at(run.position())
         .unwrap()
         .explanation(&wording::speaker::Speaker::new(run.lab(), Locale::EN, Depth::Etcd));
     let vm = checked(&context, APP);

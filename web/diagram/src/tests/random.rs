@@ -176,8 +176,8 @@ fn check_hint(run: &Timeline, context: &DiagramContext, vm: &DiagramVm) -> usize
         return 0;
     }
     // In Replicate, the leader does not use the hint.
-    let retreat = context.run.repair(follower).and_then(|it| it.retreats.last());
-    if retreat.is_some_and(|it| it.state == raft_core::ProgressState::Replicate) {
+    let backoff = context.run.repair(follower).and_then(|it| it.backoffs.last());
+    if backoff.is_some_and(|it| it.state == raft_core::ProgressState::Replicate) {
         return 0;
     }
     let is_hint = |words: String| {

@@ -2,7 +2,7 @@
 
 use super::{Rank, Writer};
 use crate::history::happening::{Happening, Note};
-use crate::history::repairs::Repair;
+use crate::history::repairs::CatchUp;
 use crate::history::rows::nodes_of;
 use cluster::view::NodeView;
 use i18n::keys::{self, Key};
@@ -61,11 +61,11 @@ impl Writer<'_> {
             Happening::CaughtUp(repair) if is_level(repair.follower) => Some((*note, &**repair)),
             _ => None,
         });
-        let weight = |repair: &Repair| (repair.discard.is_some(), !repair.unsynced.is_empty());
+        let weight = |repair: &CatchUp| (repair.discard.is_some(), !repair.unsynced.is_empty());
         let Some((note, told)) = repairs.clone().max_by_key(|(_, it)| weight(it)) else {
             return;
         };
-        let discard = |repair: &Repair| repair.discard.clone().map(|(discard, _)| discard);
+        let discard = |repair: &CatchUp| repair.discard.clone().map(|(discard, _)| discard);
         let alike = repairs.filter(|(_, it)| discard(it) == discard(told));
         let nodes = nodes_of(&Vec::from_iter(alike.map(|(note, _)| note)));
         let rank = self.rank_at(note.position);
@@ -74,7 +74,7 @@ impl Writer<'_> {
         }
     }
 
-    fn tell_discard(&mut self, rank: Rank, repair: &Repair, nodes: &[NodeId]) -> bool {
+    fn tell_discard(&mut self, rank: Rank, repair: &CatchUp, nodes: &[NodeId]) -> bool {
         let Some((discard, _)) = &repair.discard else {
             return false;
         };
@@ -86,7 +86,7 @@ impl Writer<'_> {
     }
 
     /// Tells how a follower has got back the writes that it had lost in a crash.
-    fn tell_recovery(&mut self, rank: Rank, repair: &Repair) -> bool {
+    fn tell_recovery(&mut self, rank: Rank, repair: &CatchUp) -> bool {
         if repair.unsynced.is_empty() {
             return false;
         }

@@ -23,7 +23,7 @@ pub(super) fn lines(run: &Timeline, depth: Depth) -> Vec<String> {
     let step = story::describe_step(run.lab(), run.events(), depth);
     let evidence = Evidence::find(run, &Query::of_step(run, &step.subject));
     let speaker = Speaker::new(run.lab(), Locale::EN, depth);
-    let Some(backoff) = evidence.backoff_at(run.position()) else {
+    let Some(backoff) = evidence.rejection_handled_at(run.position()) else {
         return Vec::new();
     };
     let lines = backoff.explanation(&speaker);

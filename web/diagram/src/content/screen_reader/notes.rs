@@ -1,5 +1,5 @@
 //! The sentences about a node's faults, and about everything that is drawn around its log.
-use crate::content::backoff::Backoff;
+use crate::content::backoff::Probes;
 use crate::content::caption::Anchor;
 use crate::content::context::DiagramContext;
 use crate::content::deleted::Deleted;
@@ -68,7 +68,7 @@ pub(super) fn notes(picture: &Picture, lane: &Lane, node: &NodeView) -> Vec<Stri
     notes
 }
 
-fn rejected_indexes(context: &DiagramContext, backoff: &Backoff) -> String {
+fn rejected_indexes(context: &DiagramContext, backoff: &Probes) -> String {
     let indexes = Vec::from_iter(backoff.rejected.iter().map(u64::to_string));
     let list = indexes.join(&context.text(keys::WORD_LIST));
     context.fill(keys::SPOKEN_REJECTED_AT, args![list])

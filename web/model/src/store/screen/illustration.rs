@@ -154,7 +154,7 @@ impl<'a> Illustration<'a> {
         }
         let evidence = self.evidence(playback);
         evidence
-            .backoff_at(position)
+            .rejection_handled_at(position)
             .map(|it| it.explanation(&Speaker::new(run.lab(), locale, self.screen.depth())))
             .unwrap_or_default()
     }

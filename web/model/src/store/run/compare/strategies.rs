@@ -56,9 +56,9 @@ pub(super) enum Search {
     Upcoming(Option<NodeId>),
 }
 
-/// Identifies a backoff. Its rejections all happen while `Match` stays the same in one term.
+/// Identifies a series of backoffs. Its rejections all happen while `Match` stays the same in one term.
 #[derive(Clone, Copy, PartialEq, Eq)]
-struct Backoff {
+struct Probing {
     leader: NodeId,
     follower: NodeId,
     term: Term,
@@ -102,11 +102,11 @@ pub(super) fn compare(run: &Timeline, search: Search) -> Option<BackoffCompariso
 
 /// Returns the latest backoff up to the timeline's position, and the position after its first
 /// rejection. Moves the timeline.
-fn first_rejection(timeline: &mut Timeline, follower: Option<NodeId>) -> Option<(Backoff, usize)> {
+fn first_rejection(timeline: &mut Timeline, follower: Option<NodeId>) -> Option<(Probing, usize)> {
     let summaries = timeline.summaries().clone();
     let has_rejection = |at: &usize| summaries.at(*at).kinds.contains(EventKinds::REJECT);
     let positions = (1..=timeline.position()).rev().filter(has_rejection);
-    let mut found: Option<(Backoff, usize)> = None;
+    let mut found: Option<(Probing, usize)> = None;
     for position in positions.take(MAX_REJECTION_STEPS) {
         timeline.seek(position);
         let latest = found.map(|(backoff, _)| backoff);
@@ -124,7 +124,7 @@ fn first_rejection(timeline: &mut Timeline, follower: Option<NodeId>) -> Option<
 /// Returns the backoff to which the current step's rejection belongs. If `only` is set, ignores
 /// other followers. Also ignores a rejection at or below `Match`, because the leader has already
 /// found the matching entry.
-fn rejection(timeline: &Timeline, only: Option<NodeId>) -> Option<Backoff> {
+fn rejection(timeline: &Timeline, only: Option<NodeId>) -> Option<Probing> {
     timeline.events().iter().find_map(|event| {
         let Event::Log(LogEvent::AppRejected { follower, leader, index, .. }) = *event else {
             return None;
@@ -132,7 +132,7 @@ fn rejection(timeline: &Timeline, only: Option<NodeId>) -> Option<Backoff> {
         let nodes = timeline.lab().nodes();
         let sender = nodes.iter().find(|node| node.id == leader)?;
         let row = sender.progress.iter().find(|row| row.follower == follower)?;
-        (only.is_none_or(|id| id == follower) && index > row.matched).then_some(Backoff {
+        (only.is_none_or(|id| id == follower) && index > row.matched).then_some(Probing {
             leader,
             follower,
             term: sender.term,
@@ -143,7 +143,7 @@ fn rejection(timeline: &Timeline, only: Option<NodeId>) -> Option<Backoff> {
 
 /// Switches a copy of `lab` to one strategy, applies the input that delivers the first rejected
 /// message, and lets virtual time pass until the backoff ends.
-fn replay(lab: &Lab, delivery: &Input, backoff: Backoff, probe: ProbeStrategy) -> Replay {
+fn replay(lab: &Lab, delivery: &Input, backoff: Probing, probe: ProbeStrategy) -> Replay {
     let mut lab = lab.clone();
     for input in [&Input::Set(Setting::Probe(probe)), delivery, &Input::SetClock { on: true }] {
         lab.apply(input);

@@ -103,7 +103,7 @@ impl Playback {
                 &Query::of_step(&run.timeline, &stop.description.subject),
             );
             let parts = evidence
-                .backoff_at(stop.position)
+                .rejection_handled_at(stop.position)
                 .into_iter()
                 .flat_map(|it| it.explanation(&Speaker::new(run.lab(), locale, depth)));
             explanation_ms = explanation_ms.max(parts.map(|(_, text)| ms(&text)).sum());
