@@ -16,7 +16,7 @@ pub use check::{Kind, Report, check};
 pub use markdown::block_starts;
 pub use markdown::{Block, Inline, parse_markdown};
 pub use missing::{Missing, describes_absent_leader, unmet_condition_text};
-pub use text::{Answer, Card, Meta, Text, View, chosen_view, read};
+pub use text::{Answer, Card, Meta, Text, ViewRule, chosen_view, read};
 
 use cluster::sorting::SortWithKey;
 use script::{OpenOptions, Run, ScriptError, SelectionCue, SubjectCue};

@@ -23,7 +23,7 @@ mod text;
 use cluster::view::NodeView;
 use columns::Columns;
 use etcd_text::html::xml_text;
-use inspector::fields::View;
+use i18n::Depth;
 use lane::Lane;
 use raft_core::Term;
 use text::Words;
@@ -54,14 +54,14 @@ const RULER_LINE: u64 = 22;
 #[derive(Clone, Debug)]
 pub struct Contents {
     /// The vocabulary of the values.
-    pub view: View,
+    pub view: Depth,
     /// The words of the script command `look hide=`.
     pub hidden: Vec<&'static str>,
 }
 
 impl Contents {
     /// Returns the contents that hide nothing.
-    pub fn all(view: View) -> Self {
+    pub fn all(view: Depth) -> Self {
         Contents { view, hidden: Vec::new() }
     }
 
@@ -76,7 +76,7 @@ impl Contents {
 /// Bars mark the committed and the applied entries, and entries that are not yet durable are
 /// hatched. The number in an entry is its term.
 pub fn svg(lab: &Lab, title: &str) -> String {
-    svg_with(lab, title, &Contents::all(View::Paper))
+    svg_with(lab, title, &Contents::all(Depth::Paper))
 }
 
 /// Works like [`svg`], and draws only these contents.

@@ -18,17 +18,9 @@ pub use host::stage_name;
 
 use builder::Tree;
 use cluster::view::HostStage;
+use i18n::Depth;
 use raft_core::{Index, NodeId};
 use timeline::lab::Lab;
-
-/// The vocabulary of a tree.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum View {
-    /// The structs of etcd's raft, and the host around them.
-    Etcd,
-    /// The state in Figure 2 of the Raft paper.
-    Paper,
-}
 
 /// One row of the tree.
 #[derive(Clone, Debug, PartialEq)]
@@ -165,12 +157,12 @@ pub enum Change {
 ///
 /// A crashed node has only its disk, an etcd test script has no WAL, and a trace has only the
 /// fields that its records reveal.
-pub fn tree(lab: &Lab, node: NodeId, view: View) -> Vec<Field> {
+pub fn tree(lab: &Lab, node: NodeId, view: Depth) -> Vec<Field> {
     let Some(node) = lab.nodes().into_iter().find(|other| other.id == node) else {
         return Vec::new();
     };
     let mut tree = Tree::default();
-    if view == View::Paper {
+    if view == Depth::Paper {
         paper::state(&mut tree, lab, &node);
     } else if lab.recording().is_some() {
         raft::recorded(&mut tree, &node);
@@ -203,7 +195,7 @@ pub fn tree(lab: &Lab, node: NodeId, view: View) -> Vec<Field> {
 }
 
 /// Returns the path of every field of a node, including those that have children.
-pub fn paths(lab: &Lab, node: NodeId, view: View) -> Vec<String> {
+pub fn paths(lab: &Lab, node: NodeId, view: Depth) -> Vec<String> {
     let fields = tree(lab, node, view).into_iter();
     fields.map(|field| field.path).collect()
 }

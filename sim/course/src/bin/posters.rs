@@ -5,7 +5,7 @@
 use course::legacy_names;
 use course::lesson::{self, CardAnchor, Kind};
 use course::poster::{self, Contents};
-use inspector::fields::View;
+use i18n::Depth;
 use script::library;
 use script::{Run, ScriptError};
 use std::path::{Path, PathBuf};
@@ -81,7 +81,7 @@ fn all_posters() -> Result<Vec<(String, String)>, String> {
 fn scenario_poster(id: &str) -> Result<String, String> {
     let source = library::source(id).unwrap_or_default();
     let run = script::play(source, &library::default_options(id)).map_err(join_errors(id))?;
-    let view = if id == START_PAGE { View::Etcd } else { View::Paper };
+    let view = if id == START_PAGE { Depth::Etcd } else { Depth::Paper };
     Ok(poster::svg_with(run.timeline.lab(), id, &Contents::all(view)))
 }
 
@@ -98,12 +98,12 @@ fn lesson_poster(name: &str, source: &str, text: &str) -> Result<String, String>
 }
 
 /// Returns the view of the first card, by the rules in `docs/lessons.md`.
-fn first_view(source: &str, text: &str, run: &Run, cards: &[CardAnchor]) -> View {
+fn first_view(source: &str, text: &str, run: &Run, cards: &[CardAnchor]) -> Depth {
     let cues = script::inspector_cues(source, run);
     let is_etcd = match lesson::chosen_view(text) {
-        Some(lesson::View::Etcd) => true,
-        Some(lesson::View::Paper) => false,
-        Some(lesson::View::PerCard) => {
+        Some(lesson::ViewRule::Always(Depth::Etcd)) => true,
+        Some(lesson::ViewRule::Always(Depth::Paper)) => false,
+        Some(lesson::ViewRule::PerCard) => {
             let cue = cues.iter().rfind(|cue| cue.line < cards[0].line);
             cue.is_some_and(|cue| cue.tab.is_some())
         }
@@ -112,7 +112,7 @@ fn first_view(source: &str, text: &str, run: &Run, cards: &[CardAnchor]) -> View
             !cues.is_empty() || looks.any(|look| look.follower.is_some())
         }
     };
-    if is_etcd { View::Etcd } else { View::Paper }
+    if is_etcd { Depth::Etcd } else { Depth::Paper }
 }
 
 /// Returns a function that formats script errors, one per line, with `name` in front of the first.

@@ -4,7 +4,7 @@ mod markup;
 
 use super::inspector_cues;
 use super::markdown::word_count;
-use super::text::{Card, Text, View, chosen_view, read_leniently};
+use super::text::{Card, Text, ViewRule, chosen_view, read_leniently};
 use super::{CardAnchor, GOAL, LEAVES_OUT, Problem, card_anchors, language, run, without_solution};
 use crate::challenge::count_actions;
 use cluster::input::{Input, NodeInput, Setting};
@@ -120,7 +120,7 @@ fn check_views(sources: &[(String, String)], report: &mut Report) {
     let Some((english_file, english)) = sources.iter().find(|(file, _)| is_english(file)) else {
         return;
     };
-    let view = |source| chosen_view(source).map_or("not set", View::as_str);
+    let view = |source| chosen_view(source).map_or("not set", ViewRule::as_str);
     let expected = view(english);
     for (file, source) in sources {
         let found = view(source);
@@ -133,7 +133,7 @@ fn check_views(sources: &[(String, String)], report: &mut Report) {
 
 /// Runs the script and reports its errors and warnings. The run continues after a failed command,
 /// so that the texts can still be compared with it. Returns `None` if the script does not parse.
-fn check_run(kind: Kind, script: &str, view: Option<View>, report: &mut Report) -> Option<Run> {
+fn check_run(kind: Kind, script: &str, view: Option<ViewRule>, report: &mut Report) -> Option<Run> {
     let problem =
         |error: &ScriptError| Problem::new(kind.script(), error.line, error.reason.to_string());
     match run(script) {

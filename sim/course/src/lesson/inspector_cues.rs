@@ -1,6 +1,7 @@
 //! Checks that the calls and fields that a lesson selects exist in its run.
-use super::{CardAnchor, Problem, View, anchor_after_answer, card_anchors};
+use super::{CardAnchor, Problem, ViewRule, anchor_after_answer, card_anchors};
 use cluster::sorting::SortWithKey;
+use i18n::Depth;
 use inspector::{catalogue, fields};
 use script::{CallSelector, InspectorCue, Run, SubjectCues, closest_match};
 use timeline::Timeline;
@@ -8,14 +9,14 @@ use timeline::Timeline;
 /// Returns a problem for each call that does not run in its step, each field that its node does not
 /// have, and each cue that no card shows. `file` is the name of the script, and `view` is the view
 /// that the lesson chooses.
-pub(super) fn check(file: &str, script: &str, run: &Run, view: Option<View>) -> Vec<Problem> {
+pub(super) fn check(file: &str, script: &str, run: &Run, view: Option<ViewRule>) -> Vec<Problem> {
     let mut anchors = card_anchors(run);
     let subjects = SubjectCues::read(script, run);
     anchors.extend(subjects.looks.iter().filter_map(|look| anchor_after_answer(run, look)));
     anchors.sort_with_key(|anchor| anchor.line);
     let view = match view {
-        Some(View::Paper) => fields::View::Paper,
-        Some(View::Etcd | View::PerCard) | None => fields::View::Etcd,
+        Some(ViewRule::Always(Depth::Paper)) => Depth::Paper,
+        Some(ViewRule::Always(Depth::Etcd) | ViewRule::PerCard) | None => Depth::Etcd,
     };
     let cues = subjects.inspector;
     let mut timeline = run.timeline.clone();
@@ -69,7 +70,7 @@ fn check_call(call: &CallSelector, cue: &InspectorCue, timeline: &Timeline) -> R
 /// Checks that the card's node has the field.
 fn check_field(
     path: &str,
-    view: fields::View,
+    view: Depth,
     card: &CardAnchor,
     timeline: &Timeline,
 ) -> Result<(), String> {

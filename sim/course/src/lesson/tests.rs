@@ -1,5 +1,6 @@
 //! Tests that errors in lessons are reported and that no text makes the parser panic.
 use super::*;
+use i18n::Depth;
 use proptest::prelude::*;
 use test_support::sweep;
 
@@ -111,7 +112,7 @@ fn headings_accept_typographic_and_full_width_punctuation() {
 fn a_view_is_optional_validated_and_the_same_in_all_languages() {
     let with = |text: &str, view| text.replacen("watch:", &format!("view: {view}\nwatch:"), 1);
     assert_eq!(chosen_view(ENGLISH), None);
-    for view in [View::Paper, View::Etcd, View::PerCard] {
+    for view in [ViewRule::Always(Depth::Paper), ViewRule::Always(Depth::Etcd), ViewRule::PerCard] {
         let [english, chinese] = [ENGLISH, CHINESE].map(|text| with(text, view.as_str()));
         assert_eq!(chosen_view(&english.replace('\n', "\r\n")), Some(view));
         assert_eq!(find_problems(Kind::Lesson, SCRIPT, &english, &chinese), [""; 0]);

@@ -2,6 +2,7 @@
 use super::markdown::{Block, Fence, Finding, parse_blocks};
 use super::missing::{self, Missing};
 use super::{GOAL, LEAVES_OUT, Problem};
+use i18n::Depth;
 use script::{AnswerKind, Question, parse_node_set};
 
 /// Maximum size of a lesson text in bytes.
@@ -34,21 +35,18 @@ pub struct Meta {
 
 /// The view that a lesson chooses with `view:` in its front matter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum View {
-    /// The names of the paper's Figure 2.
-    Paper,
-    /// etcd's names, with `Storage`, `unstable` and `Progress`.
-    Etcd,
+pub enum ViewRule {
+    /// The same view on every card.
+    Always(Depth),
     /// The etcd view on cards for which the script opens a tab, and the Paper view on the others.
     PerCard,
 }
 
-impl View {
+impl ViewRule {
     /// Returns the value as the front matter spells it.
     pub fn as_str(self) -> &'static str {
         match self {
-            Self::Paper => "paper",
-            Self::Etcd => "etcd",
+            Self::Always(depth) => depth.as_str(),
             Self::PerCard => "per-card",
         }
     }
@@ -163,7 +161,7 @@ pub(super) fn read_leniently(file: &str, source: &str) -> (Text, Vec<Problem>, V
 }
 
 /// Returns the view that the lesson text `source` chooses, if any. [`read`] reports an invalid one.
-pub fn chosen_view(source: &str) -> Option<View> {
+pub fn chosen_view(source: &str) -> Option<ViewRule> {
     let mut parser = Parser::new("");
     parser.parse_front_matter(source);
     parser.view
@@ -173,7 +171,7 @@ struct Parser<'a> {
     file: &'a str,
     text: Text,
     /// Not part of [`Meta`], because a new field there would break code that builds it.
-    view: Option<View>,
+    view: Option<ViewRule>,
     problems: Vec<Problem>,
     findings: Vec<Finding>,
 }
@@ -223,7 +221,12 @@ impl<'a> Parser<'a> {
                 "functions" => self.text.meta.functions = value,
                 "watch" => self.text.meta.watch = value,
                 "view" => {
-                    let mut views = [View::Paper, View::Etcd, View::PerCard].into_iter();
+                    let mut views = [
+                        ViewRule::Always(Depth::Paper),
+                        ViewRule::Always(Depth::Etcd),
+                        ViewRule::PerCard,
+                    ]
+                    .into_iter();
                     self.view = views.find(|view| view.as_str() == value);
                     if self.view.is_none() {
                         let message =

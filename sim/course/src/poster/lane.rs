@@ -6,7 +6,7 @@ use super::columns::Columns;
 use super::text::{self, FONT_SIZE, Words};
 use super::{Contents, GAP, GUTTER, Layout, SIDE, term_class};
 use cluster::view::{Durability, EntryView, NodeView};
-use inspector::fields::View;
+use i18n::Depth;
 use raft_core::{Index, StateType};
 use timeline::lab::Lab;
 
@@ -61,18 +61,18 @@ impl Mark {
 pub(super) struct Lane<'a> {
     lab: &'a Lab,
     node: &'a NodeView,
-    view: View,
+    view: Depth,
     values: Vec<(Mark, Words)>,
 }
 
 impl<'a> Lane<'a> {
     pub(super) fn new(lab: &'a Lab, node: &'a NodeView, contents: &Contents) -> Self {
         let mut values = match (contents.view, node.up) {
-            (View::Paper, true) => paper_values(node),
+            (Depth::Paper, true) => paper_values(node),
             // The paper does not persist either of its values.
-            (View::Paper, false) => Vec::new(),
-            (View::Etcd, true) => etcd_values(lab, node),
-            (View::Etcd, false) => values_on_disk(node),
+            (Depth::Paper, false) => Vec::new(),
+            (Depth::Etcd, true) => etcd_values(lab, node),
+            (Depth::Etcd, false) => values_on_disk(node),
         };
         values.retain(|(mark, _)| match mark {
             Mark::Committed(_) => contents.shows("committed"),
@@ -166,7 +166,7 @@ impl<'a> Lane<'a> {
     /// In the etcd view, an entry that is on disk stays in `unstable` until the next Advance.
     fn is_unstable(&self, entry: &EntryView) -> bool {
         let is_in_unstable = self.node.up && entry.index >= self.node.log.unstable_offset;
-        entry.durability != Durability::Stored || (self.view == View::Etcd && is_in_unstable)
+        entry.durability != Durability::Stored || (self.view == Depth::Etcd && is_in_unstable)
     }
 
     fn draw_machine(&self, svg: &mut String, side_x: u64) {

@@ -1,4 +1,4 @@
-use super::{Contents, View, svg, svg_with};
+use super::{Contents, Depth, svg, svg_with};
 use script::{OpenOptions, library};
 
 const ELECTED: &str = "cluster nodes=3 seed=1 clock=off\ncampaign 1\nstabilize\n";
@@ -9,7 +9,7 @@ fn poster_with(script: &str, contents: &Contents) -> String {
 }
 
 fn poster(script: &str) -> String {
-    poster_with(script, &Contents::all(View::Paper))
+    poster_with(script, &Contents::all(Depth::Paper))
 }
 
 fn has_text(poster: &str, text: &str) -> bool {
@@ -54,7 +54,7 @@ fn each_view_names_its_values() {
     {
         assert!(has_text(&paper, text), "{text}");
     }
-    let etcd = poster_with(&script, &Contents::all(View::Etcd));
+    let etcd = poster_with(&script, &Contents::all(Depth::Etcd));
     for text in ["Storage 1", "unstable from 2", "unstable none", "applied 1", "on disk 1"] {
         assert!(has_text(&etcd, text) && !has_text(&paper, text), "{text}");
     }
@@ -86,7 +86,7 @@ fn hidden_layers_are_left_out() {
         ("traffic", "flight"),
     ];
     for (layer, _) in layers {
-        let poster = poster_with(&script, &Contents { view: View::Paper, hidden: vec![layer] });
+        let poster = poster_with(&script, &Contents { view: Depth::Paper, hidden: vec![layer] });
         for (other, sign) in layers {
             assert_eq!(poster.contains(sign), other != layer, "{other} without {layer}");
         }

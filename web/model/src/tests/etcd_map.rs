@@ -4,7 +4,6 @@ use crate::action::{Table, Time};
 use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::base::prefs::Tab;
-use crate::store::run::fields::vocabulary;
 use crate::view_model::node_tree::node_tree;
 use analysis::calls::{Channel, call_name};
 use analysis::tables;
@@ -149,8 +148,8 @@ fn check_function(row: &Row) -> Result<String, String> {
 /// Returns the selected field of the Node tab, with the change that the last step made to it.
 fn selected_field(store: &Store) -> Option<Field> {
     let (node, timeline) = (store.screen().inspected_node()?, &store.run.timeline);
-    let mut tree = fields::tree(store.lab(), node, vocabulary(store.screen().depth()));
-    let before = fields::tree(&timeline.previous_lab()?, node, vocabulary(store.screen().depth()));
+    let mut tree = fields::tree(store.lab(), node, store.screen().depth());
+    let before = fields::tree(&timeline.previous_lab()?, node, store.screen().depth());
     fields::mark_changes(&mut tree, &before, node, timeline.events());
     let path = store.selection.fields.selected.as_ref()?;
     tree.into_iter().find(|field| field.path == *path)

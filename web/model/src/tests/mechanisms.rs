@@ -3,7 +3,6 @@
 use crate::action::{Code, Time};
 use crate::store::Store;
 use crate::store::base::prefs::StopAt;
-use crate::store::run::fields::vocabulary;
 use analysis::calls::SourceTarget;
 use inspector::fields::Value;
 use raft_core::{MessageType, NodeId};
@@ -111,8 +110,7 @@ fn mismatch(store: &Store, expected: Shown) -> Option<String> {
         Field(path, text) => {
             let node = store.screen().inspected_node().expect("the cluster has nodes");
             let mut fields =
-                inspector::fields::tree(store.lab(), node, vocabulary(store.screen().depth()))
-                    .into_iter();
+                inspector::fields::tree(store.lab(), node, store.screen().depth()).into_iter();
             let value = match fields.find(|field| field.path == path).map(|it| it.value) {
                 Some(Value::Code(code)) => code,
                 Some(Value::Status(status)) => format!("{status:?}"),

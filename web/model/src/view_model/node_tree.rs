@@ -5,7 +5,6 @@ mod stages;
 mod tests;
 mod texts;
 
-use crate::store::run::fields::vocabulary;
 use crate::store::run::playback::Playback;
 use crate::store::run::selection::Selection;
 use crate::store::screen::Screen;
@@ -91,7 +90,7 @@ pub fn node_tree(
     view: &ViewState,
 ) -> Option<NodeTreeVm> {
     let node = scene.run.node(screen.watched_node(playback)?)?;
-    let mut fields = fields::tree(scene.lab(), node.id, vocabulary(scene.depth));
+    let mut fields = fields::tree(scene.lab(), node.id, scene.depth);
     // Between the stops of playback, changes are not marked. They would only flicker, and replaying
     // to the previous state is too slow.
     let timeline = &scene.run.timeline;
@@ -99,7 +98,7 @@ pub fn node_tree(
         && !screen.is_first_visit()
         && let Some(before) = timeline.previous_lab()
     {
-        let before = fields::tree(&before, node.id, vocabulary(scene.depth));
+        let before = fields::tree(&before, node.id, scene.depth);
         fields::mark_changes(&mut fields, &before, node.id, timeline.events());
     }
     let mut rows = visible_rows(scene, selection, &node, &fields);
@@ -142,7 +141,7 @@ pub(crate) fn selected_field(
 ) -> Option<(u64, Field)> {
     let path = selection.fields.selected.as_ref()?;
     let node = screen.inspected_node()?;
-    let fields = fields::tree(scene.lab(), node, vocabulary(scene.depth));
+    let fields = fields::tree(scene.lab(), node, scene.depth);
     Some((node, fields.into_iter().find(|field| field.path == *path)?))
 }
 

@@ -6,7 +6,6 @@ use crate::action::{Action, Code, Table};
 use crate::i18n::{self, args, keys};
 use crate::store::base::options::example_options;
 use crate::store::base::prefs::Depth;
-use crate::store::run::fields::vocabulary;
 use crate::store::run::selection::SourceView;
 use crate::store::screen::Screen;
 use analysis::calls::{SourceTarget, is_host_function};
@@ -249,9 +248,8 @@ fn find_field(scene: Scene, screen: Screen, example: &str) -> Option<String> {
         Depth::ALL.into_iter().filter(|depth| *depth == scene.depth || !screen.in_lesson());
     let leader = if example.starts_with("trk.Progress") { scene.run.leader() } else { None };
     leader.into_iter().chain(screen.inspected_node()).chain(nodes).find_map(|node| {
-        let paths =
-            depths.clone().flat_map(|depth| fields::paths(scene.lab(), node, vocabulary(depth)));
-        let tree = fields::tree(scene.lab(), node, vocabulary(Depth::Etcd));
+        let paths = depths.clone().flat_map(|depth| fields::paths(scene.lab(), node, depth));
+        let tree = fields::tree(scene.lab(), node, Depth::Etcd);
         // A leader's Progress for itself and a flag that is off show little of what a field is for.
         let dullness = |path: &String| {
             let is_own = path.starts_with(&format!("trk.Progress.{node}."));

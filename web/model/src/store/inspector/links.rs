@@ -8,7 +8,6 @@ use crate::store::base::notice;
 use crate::store::base::notice::{NoticeKind, NoticeText};
 use crate::store::base::prefs::{Depth, Tab};
 use crate::store::inspector::Inspector;
-use crate::store::run::fields::vocabulary;
 use analysis::calls::{SourceTarget, host_version_of, released};
 use inspector::{catalogue, fields};
 use raft_core::NodeId;
@@ -113,7 +112,7 @@ impl Inspector<'_> {
             return Ok(());
         }
         let has_field = |depth: &Depth| {
-            let paths = fields::paths(self.player.run.lab(), node, vocabulary(*depth));
+            let paths = fields::paths(self.player.run.lab(), node, *depth);
             paths.iter().any(|known| known == path)
         };
         if !has_field(&self.player.depth) {

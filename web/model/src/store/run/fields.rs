@@ -2,8 +2,7 @@
 use super::RunState;
 use super::selection::Selection;
 use crate::store::base::lines::{LineWriter, Lines};
-use crate::store::base::prefs::Depth;
-use inspector::fields::{self, Field};
+use inspector::fields::Field;
 
 /// The state of the Node tab's tree of fields. It refers to fields by path, so it carries over to
 /// other steps and nodes.
@@ -61,14 +60,6 @@ impl FieldSelection {
     fn set_expanded(&mut self, path: &str, is_expanded: bool) {
         self.overrides.retain(|(other, _)| other != path);
         self.overrides.push((path.to_owned(), is_expanded));
-    }
-}
-
-/// Returns the vocabulary in which a view shows the fields of a node.
-pub(crate) fn vocabulary(depth: Depth) -> fields::View {
-    match depth {
-        Depth::Etcd => fields::View::Etcd,
-        Depth::Paper => fields::View::Paper,
     }
 }
 

@@ -1,6 +1,5 @@
 //! The row of the field that a lesson card names.
 use super::texts;
-use crate::store::run::fields::vocabulary;
 use crate::store::screen::Screen;
 use crate::view_model::{Scene, labels};
 use inspector::fields::{self, Field, Status, Value};
@@ -24,7 +23,7 @@ pub fn field_row(scene: Scene, screen: Screen) -> Option<FieldRowVm> {
         return None;
     }
     let (path, node) = (screen.card_field()?, screen.inspected_node()?);
-    let tree = fields::tree(scene.lab(), node, vocabulary(scene.depth));
+    let tree = fields::tree(scene.lab(), node, scene.depth);
     let at = tree.iter().position(|field| field.path == path)?;
     let field = &tree[at];
     let mut values = members(scene, field, &tree[at + 1..]);

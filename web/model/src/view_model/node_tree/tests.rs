@@ -3,7 +3,6 @@ use super::*;
 use crate::action::{Client, Command, Time, View};
 use crate::i18n::Locale;
 use crate::store::Store;
-use crate::store::run::fields::vocabulary;
 use cluster::event::{Event, NodeEvent};
 use cluster::input::{Input, NodeInput};
 use cluster::view::HostStage;
@@ -18,7 +17,7 @@ const INTERACTION: &str = "add-nodes 2 voters=(1,2) index=2 async-storage-writes
 /// Returns every row of the tab, after expanding all branches.
 fn all_rows(store: &mut Store) -> Vec<RowVm> {
     let node = store.screen().inspected_node().expect("there is a node");
-    for field in fields::tree(store.lab(), node, vocabulary(store.screen().depth())) {
+    for field in fields::tree(store.lab(), node, store.screen().depth()) {
         let (path, expand) = (field.path, Some(true));
         store.reduce(Select::FieldRow { path, expand });
     }
@@ -298,7 +297,7 @@ fn for_each_step(mut visit: impl FnMut(&timeline::Timeline, u64)) {
 fn every_field_has_a_usable_path_and_an_explanation_in_every_language() {
     let mut used = BTreeSet::new();
     for_each_step(|timeline, node| {
-        for view in [fields::View::Etcd, fields::View::Paper] {
+        for view in [Depth::Etcd, Depth::Paper] {
             let mut paths = BTreeSet::new();
             for field in fields::tree(timeline.lab(), node, view) {
                 let is_plain = |letter: char| letter.is_ascii_alphanumeric() || letter == '.';

@@ -1,6 +1,6 @@
 //! How the tab, call or field that a card selects affects the view and the height of its diagram.
 use crate::store::base::prefs::Depth;
-use course::lesson::{CardAnchor, LEAVES_OUT, View};
+use course::lesson::{CardAnchor, LEAVES_OUT, ViewRule};
 use script::InspectorCue;
 
 #[derive(Clone, Copy, Debug)]
@@ -16,7 +16,7 @@ impl CardView {
     /// `view` is the lesson's setting. Without one, all cards use the etcd view if any card focuses
     /// on a follower's `Progress` or the script opens a tab, and otherwise the Paper view.
     pub(in crate::store::study::lesson) fn new(
-        view: Option<View>,
+        view: Option<ViewRule>,
         inspector_cues: &[InspectorCue],
         anchors: &[CardAnchor],
         card: &CardAnchor,
@@ -25,16 +25,16 @@ impl CardView {
         let latest = inspector_cues.iter().rfind(|cue| cue.line < card.line);
         let cue = latest.filter(|cue| cue.tab.is_some());
         let depth = match view {
-            Some(View::Etcd) => Depth::Etcd,
-            Some(View::PerCard) if cue.is_some() => Depth::Etcd,
+            Some(ViewRule::Always(Depth::Etcd)) => Depth::Etcd,
+            Some(ViewRule::PerCard) if cue.is_some() => Depth::Etcd,
             None if !inspector_cues.is_empty() => Depth::Etcd,
             None if looks.any(|look| look.follower.is_some()) => Depth::Etcd,
-            Some(View::Paper | View::PerCard) | None => Depth::Paper,
+            Some(ViewRule::Always(Depth::Paper) | ViewRule::PerCard) | None => Depth::Paper,
         };
         let has_pane = cue.is_some_and(|cue| cue.is_tab_named || cue.call.is_some());
         CardView {
             depth,
-            is_for_field: view == Some(View::PerCard) && cue.is_some() && !has_pane,
+            is_for_field: view == Some(ViewRule::PerCard) && cue.is_some() && !has_pane,
             shares_pane: has_pane && card.name != LEAVES_OUT,
         }
     }
