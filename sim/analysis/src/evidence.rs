@@ -20,9 +20,9 @@ pub use message::{Delivery, Effect, deliveries, delivery_of, last_delivery, next
 pub use repairs::{Repair, Struck};
 pub use timeline::journal::{Rejection, Removal, Timer};
 
-use cluster::sorting::SortWithKey;
 use cluster::view::NodeView;
 use raft_core::{ConfState, Index, NodeId, StateType};
+use sorting::SortWithKey;
 use story::{Matter, StepSubject};
 use timeline::Timeline;
 use timeline::journal::{Fact, Note, Topic};

@@ -22,12 +22,12 @@ use crate::host::Host;
 use crate::input::{Request, RequestId};
 use crate::kv::{Kv, Tag};
 use crate::linearizability::{KeyHistory, Verdict};
-use crate::sorting::SortWithKey;
 use crate::version::SimulatorVersion;
 use crate::view::{Ending, RequestOutcome, RequestView};
 use imbl::Vector;
 use load::Load;
 use raft_core::{Entry, Index, NodeId};
+use sorting::SortWithKey;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

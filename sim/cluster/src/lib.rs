@@ -48,7 +48,6 @@ pub mod observe;
 pub mod prng;
 pub mod rule;
 pub mod serialize;
-pub mod sorting;
 pub mod units;
 
 pub use cluster::{BackoffRound, Cluster};

@@ -18,8 +18,8 @@ pub use markdown::{Block, Inline, parse_markdown};
 pub use missing::{Missing, describes_absent_leader, unmet_condition_text};
 pub use text::{Answer, Card, Meta, Text, ViewRule, chosen_view, read};
 
-use cluster::sorting::SortWithKey;
 use script::{OpenOptions, Run, ScriptError, SelectionCue, SubjectCue};
+use sorting::SortWithKey;
 
 /// An error or warning about a file of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]

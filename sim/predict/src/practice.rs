@@ -4,7 +4,7 @@ mod scenario;
 mod variety;
 
 use crate::{Answer, Depth, Kinds, Misconception, Question};
-use cluster::sorting::SortWithKey;
+use sorting::SortWithKey;
 
 /// The latest version of the generator. Links state their version, so that a new generator can take
 /// the next number and leave the earlier sets unchanged.

@@ -1,9 +1,9 @@
 //! A question about one decision, and the grading of an answer to it.
 use crate::{Answer, Choice, Explanation, Kind, Misconception};
 use cluster::input::Input;
-use cluster::sorting::SortWithKey;
 use cluster::view::MessageView;
 use raft_core::{Index, NodeId};
+use sorting::SortWithKey;
 use std::ops::Range;
 
 /// A decision that a node made in one step.

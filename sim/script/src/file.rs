@@ -11,9 +11,9 @@ use super::scope::{MarkRequirement, MarkUse, Scope};
 use super::spelling;
 use super::statement::Statement;
 use super::{Caption, NO_COMMAND, Names, OpenOptions, alias, commands};
-use cluster::sorting::SortWithKey;
 use datadriven::{ERROR_LIMIT, ScriptError};
 use datadriven::{Expected, Reason};
+use sorting::SortWithKey;
 use std::sync::Arc;
 
 /// The part of a scenario that is known before its steps run.

@@ -5,9 +5,9 @@
 use super::{Caption, commands, lex, pattern};
 use cluster::event::{Event, NodeEvent};
 use cluster::input::{Input, NodeInput};
-use cluster::sorting::SortWithKey;
 use cluster::units;
 use cluster::view::HostStage;
+use sorting::SortWithKey;
 use timeline::Timeline;
 use timeline::lab::Lab;
 

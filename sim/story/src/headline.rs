@@ -39,10 +39,10 @@ use crate::format::Depth;
 use crate::report::{HeadlineSubject, NotableHeadline, Report, StepReports};
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
-use cluster::sorting::SortWithKey;
 use cluster::view::MessageView;
 use i18n::keys::{TOLD_APPLIES, TOLD_TRACE_RUN};
 use raft_core::MessageType;
+use sorting::SortWithKey;
 use timeline::Timeline;
 use timeline::lab::Lab;
 

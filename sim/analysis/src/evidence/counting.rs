@@ -2,9 +2,9 @@
 use super::count::{Count, Decision, Outcome, Part};
 use super::{Content, Found, Interval, Kind};
 use crate::first_where;
-use cluster::sorting::SortWithKey;
 use cluster::view::{Durability, NodeView};
 use raft_core::{EntryId, Index, MessageType, NodeId, Term};
+use sorting::SortWithKey;
 use timeline::journal::{Commit, Fact, Note, Topic};
 use timeline::lab::Lab;
 use timeline::{Chronicle, Span};

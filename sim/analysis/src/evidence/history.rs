@@ -3,9 +3,9 @@
 use super::{Content, Found, Interval, Kind};
 use cluster::input::Request;
 use cluster::kv::Reply;
-use cluster::sorting::SortWithKey;
 use cluster::view::{RequestOutcome, RequestView};
 use raft_core::Index;
+use sorting::SortWithKey;
 use std::sync::Arc;
 use timeline::journal::Topic;
 

@@ -3,9 +3,9 @@
 use crate::calls::{Channel, FunctionText};
 use crate::function;
 use crate::tables::{self, Table};
-use cluster::sorting::SortWithKey;
 use i18n::Locale;
 use inspector::catalogue;
+use sorting::SortWithKey;
 use std::cmp::Reverse;
 use std::ops::Range;
 

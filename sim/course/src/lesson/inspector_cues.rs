@@ -1,9 +1,9 @@
 //! Checks that the calls and fields that a lesson selects exist in its run.
 use super::{CardAnchor, Problem, ViewRule, anchor_after_answer, card_anchors};
-use cluster::sorting::SortWithKey;
 use i18n::Depth;
 use inspector::{catalogue, fields};
 use script::{CallSelector, InspectorCue, Run, SubjectCues, closest_match};
+use sorting::SortWithKey;
 use timeline::Timeline;
 
 /// Returns a problem for each call that does not run in its step, each field that its node does not

@@ -2,9 +2,9 @@
 
 use super::lane::NODE_Y;
 use super::{GUTTER, Layout};
-use cluster::sorting::SortWithKey;
 use cluster::view::{MessageView, NodeView};
 use raft_core::MessageType::{MsgPreVote, MsgPreVoteResp, MsgSnap, MsgVote, MsgVoteResp};
+use sorting::SortWithKey;
 use timeline::lab::Lab;
 
 /// The least and the most distance between the apex of a curve and the nodes.

@@ -5,9 +5,9 @@ use crate::json::MAX_NUMBER;
 use crate::merge::merged_order;
 use crate::runs::{Part, Run, assign_runs};
 use crate::{NodeAtStart, Record, RecordKind};
-use cluster::sorting::SortWithKey;
 use datadriven::ScriptError;
 use raft_core::{NodeId, StateType};
+use sorting::SortWithKey;
 
 impl Reader {
     /// Groups the parts into runs, and adds the records of one run after another to `parsed`.

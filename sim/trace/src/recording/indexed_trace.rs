@@ -11,9 +11,9 @@ use crate::runs::Run;
 use crate::{ParsedTrace, Record, RecordKind};
 use cluster::event::{Event, LabEvent, Violation};
 use cluster::invariants::{TABLE, add_new_violations};
-use cluster::sorting::SortWithKey;
 use datadriven::ScriptError;
 use raft_core::ConfState;
+use sorting::SortWithKey;
 use std::ops::Range;
 use std::sync::Arc;
 

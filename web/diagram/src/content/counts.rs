@@ -5,9 +5,9 @@ use super::side::Panel;
 use super::style::Tone;
 use super::subject::Layer;
 use analysis::evidence::{Count, Decision, Half, Kind, Outcome, Part, VoterSet};
-use cluster::sorting::SortWithKey;
 use i18n::{Key, args, keys};
 use raft_core::{ConfChangeType, ConfState, NodeId};
+use sorting::SortWithKey;
 
 pub(crate) struct CountColumn {
     /// What is being counted. `None` for a column that shows an example majority.

@@ -7,9 +7,9 @@ use analysis::evidence::{self, Bar};
 use cluster::event::UnknownReason;
 use cluster::input::{ReadMode, Request};
 use cluster::observe::escape_control_chars;
-use cluster::sorting::SortWithKey;
 use cluster::view::{RequestOutcome, RequestView};
 use i18n::{args, keys};
+use sorting::SortWithKey;
 use std::sync::Arc;
 
 /// The clients' requests on a time axis, on which each event has one slot.

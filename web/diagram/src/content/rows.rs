@@ -1,8 +1,8 @@
 //! The order of the lanes. It is that of the ring, except in the compact diagram.
 use super::context::DiagramContext;
 use super::partition::{node_order, partition_sides};
-use cluster::sorting::SortWithKey;
 use cluster::view::NodeView;
+use sorting::SortWithKey;
 
 /// The number of lanes that fill the compact diagram beside the source. More lanes scroll.
 const COMPACT_LANES: usize = 2;

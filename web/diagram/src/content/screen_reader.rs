@@ -13,10 +13,10 @@ use super::picture::Picture;
 use super::side::Panel;
 use super::transit::{MessageState, Transit};
 use super::{head, labels};
-use cluster::sorting::SortWithKey;
 use cluster::view::{Durability, EntryView, MessageView, NodeView};
 use i18n::{Key, args, keys};
 use raft_core::NodeId;
+use sorting::SortWithKey;
 use std::rc::Rc;
 
 /// The most messages that are listed. The Network tab has more.

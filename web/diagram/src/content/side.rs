@@ -7,10 +7,10 @@ use super::subject::Layer;
 use analysis::evidence::{Count, Decision, Kind, Outcome, Timer, Timers};
 use cluster::event::LogEvent;
 use cluster::observe::escape_control_chars;
-use cluster::sorting::SortWithKey;
 use cluster::view::NodeView;
 use i18n::{Locale, args, keys};
 use raft_core::{Index, NodeId};
+use sorting::SortWithKey;
 use std::cmp::Reverse;
 
 /// The most values of a state machine that are drawn, and the most entries that are searched for

@@ -5,9 +5,9 @@ use super::subject::Layer;
 use analysis::evidence::{Delivery, Effect};
 use cluster::event::{Event, LossReason, NetworkEvent};
 use cluster::input::MessageId;
-use cluster::sorting::SortWithKey;
 use cluster::view::{LinkView, MessageView};
 use raft_core::{MessageType, NodeId};
+use sorting::SortWithKey;
 use timeline::{Flight, MessageOutcome, Timeline};
 
 /// Maximum number of messages in the gutter, because more would be illegible.

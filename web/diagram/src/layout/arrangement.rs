@@ -4,7 +4,7 @@ use super::geometry::PaneSize;
 use super::scale::Scale;
 use crate::content::demand::Demand;
 use crate::content::policy::Policy;
-use cluster::sorting::SortWithKey;
+use sorting::SortWithKey;
 
 /// The minimum pane width for tall and medium lanes in free play, before scaling.
 const MIN_COLUMN_WIDTH: i32 = 620;

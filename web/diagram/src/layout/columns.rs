@@ -3,9 +3,9 @@ use super::arrangement::{Arrangement, CellSize};
 use crate::content::demand::{Demand, Digits, LogDemand};
 use crate::content::index_set::{IndexSet, Span};
 use crate::content::policy::Policy;
-use cluster::sorting::SortWithKey;
 use font::DIGIT_WIDTH;
 use raft_core::Index;
+use sorting::SortWithKey;
 
 /// The minimum width of a last column that has no entry, only a caret and an index.
 const MIN_SPARE_WIDTH: i32 = 16;

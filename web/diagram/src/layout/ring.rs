@@ -3,8 +3,8 @@ use super::geometry::{PaneSize, Point, Rect};
 use super::scale::Scale;
 use super::vector::Vector;
 use crate::content::context::Audience;
-use cluster::sorting::SortWithKey;
 use raft_core::NodeId;
+use sorting::SortWithKey;
 use std::f64::consts::{FRAC_PI_2, TAU};
 
 const MIN_RADIUS: i32 = 11;

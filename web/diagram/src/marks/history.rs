@@ -8,9 +8,9 @@ use crate::content::style::Tone;
 use crate::layout::Layout;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::history::{HEADING_HEIGHT, HistoryRows};
-use cluster::sorting::SortWithKey;
 use font::Font;
 use i18n::{Key, Locale, keys};
+use sorting::SortWithKey;
 
 /// The x coordinates of a client's icon (its centre), of its name, and of the node that it asks.
 const CLIENT_X: i32 = 20;

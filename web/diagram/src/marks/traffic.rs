@@ -13,8 +13,8 @@ use crate::layout::geometry::{Point, Rect};
 use crate::layout::rows::LABEL_REACH;
 use crate::layout::scale::Scale;
 use cluster::event::LossReason;
-use cluster::sorting::SortWithKey;
 use font::Font;
+use sorting::SortWithKey;
 use std::rc::Rc;
 
 /// With more messages than this, not counting heartbeats, moving markers are drawn on one canvas

@@ -7,7 +7,7 @@ use super::lesson::{Block, CardVm};
 use super::narration::NarrationVm;
 use crate::i18n::{args, keys};
 use crate::store::Store;
-use cluster::sorting::SortWithKey;
+use sorting::SortWithKey;
 
 /// The number of recent announcements that are remembered, so that playback does not repeat them.
 const MEMORY: usize = 12;

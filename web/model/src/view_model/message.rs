@@ -8,9 +8,9 @@ pub use beside_marker::{MarkerActionsVm, marker_actions};
 use crate::store::run::playback::Playback;
 use crate::store::run::selection::Selection;
 use crate::view_model::Scene;
-use cluster::sorting::SortWithKey;
 pub use diagram::message_fields::FieldVm;
 use diagram::message_fields::fields;
+use sorting::SortWithKey;
 
 use super::labels::{self, Field, time};
 use super::node::ActionVm;

@@ -11,8 +11,8 @@ use cluster::event::UnknownReason;
 use cluster::input::ReadMode;
 use cluster::kv::Reply;
 use cluster::observe::escape_control_chars;
-use cluster::sorting::SortWithKey;
 use cluster::view::{RequestOutcome, RequestView};
+use sorting::SortWithKey;
 use wording::arg::isolate;
 
 /// Maximum number of requests in the list.

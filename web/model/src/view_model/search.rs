@@ -12,8 +12,8 @@ use analysis::calls::{SourceTarget, is_host_function};
 use analysis::examples;
 use analysis::search::{Hit, Kind, Name, Relation, Search, Tally};
 use analysis::tables;
-use cluster::sorting::SortWithKey;
 use inspector::fields;
+use sorting::SortWithKey;
 
 /// The search field, with its results while it is open.
 #[derive(Clone, Debug, Default, PartialEq)]

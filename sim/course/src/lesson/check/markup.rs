@@ -1,7 +1,7 @@
 //! Reports the Markdown of a lesson text that is not shown as CommonMark would show it.
 use crate::lesson::markdown::{Finding, Unsupported, parse_inlines};
 use crate::lesson::{Inline, Problem, Text};
-use cluster::sorting::SortWithKey;
+use sorting::SortWithKey;
 
 /// Returns the errors and the warnings for the `findings` in the cards of `text` and for its
 /// headings, in line order.

@@ -2,10 +2,10 @@
 //! others.
 
 use super::Conclusion;
-use cluster::sorting::SortWithKey;
 use i18n::Locale;
 use i18n::rich_text::{self, RichText, plain};
 use raft_core::{Index, NodeId};
+use sorting::SortWithKey;
 use wording::speaker::word_count;
 
 const MAX_SENTENCES: usize = 3;

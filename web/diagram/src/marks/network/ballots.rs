@@ -4,7 +4,7 @@ use crate::content::network::ballots::Ballot;
 use crate::layout::ring::Ring;
 use crate::marks::mark::{Group, Role};
 use crate::marks::symbol::Symbol;
-use cluster::sorting::SortWithKey;
+use sorting::SortWithKey;
 
 const MARK_RADIUS: i32 = 7;
 

@@ -9,8 +9,8 @@ use crate::layout::ring::{LARGE_RADIUS, Ring};
 use crate::marks::head::disc;
 use crate::marks::mark::{Group, Role, Target, Text};
 use crate::marks::symbol::Symbol;
-use cluster::sorting::SortWithKey;
 use font::Font;
+use sorting::SortWithKey;
 
 /// The radius of a sign: a term, the letter of a side, or a check mark.
 const SIGN_RADIUS: i32 = 8;

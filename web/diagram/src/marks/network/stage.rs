@@ -11,8 +11,8 @@ use crate::layout::ring::{ARROW_LENGTH, ChipWays, Ring, Way, nearest};
 use crate::layout::vector::Vector;
 use crate::marks::mark::{Group, Role, Shape, Target, Text};
 use crate::marks::symbol::Symbol;
-use cluster::sorting::SortWithKey;
 use font::Font;
+use sorting::SortWithKey;
 
 const CHIP_FONT: Font = Font::TITLE;
 const CHIP_HALF_HEIGHT: i32 = 10;

@@ -1,7 +1,7 @@
 //! The user's lectures: those in storage, with this tab's unsaved changes applied.
 use super::saved::{LectureId, LectureWrite, SavedLecture};
 use activity::lecture::LectureLink;
-use cluster::sorting::SortWithKey;
+use sorting::SortWithKey;
 
 /// The list of lectures.
 #[derive(Clone, Default)]

@@ -6,8 +6,8 @@ use super::RunState;
 use super::setup::{MarkNote, Source};
 use crate::i18n::Locale;
 use crate::store::base::scenarios::DEFAULT_SCENARIO;
-use cluster::sorting::SortWithKey;
 use script::{Caption, Captions};
+use sorting::SortWithKey;
 use std::rc::Rc;
 
 impl RunState {

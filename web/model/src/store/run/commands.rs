@@ -9,8 +9,8 @@ use super::player::Player;
 use super::selection::Selection;
 use crate::i18n::{Key, args, keys};
 use crate::store::base::notice::{Args, NoticeText, Offer};
-use cluster::sorting::SortWithKey;
 pub(in crate::store) use rejection::CausedRejection;
+use sorting::SortWithKey;
 
 use super::undo::Cursor;
 use crate::action::{Command, Run, Shortcut};

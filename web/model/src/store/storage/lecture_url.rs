@@ -5,7 +5,7 @@ use super::{Storage, lectures};
 use crate::store::base::options::Options;
 use crate::store::lectures::saved::{SavedLecture, referenced_version, version};
 use activity::lecture::LectureLink;
-use cluster::sorting::SortWithKey;
+use sorting::SortWithKey;
 
 /// The `sessionStorage` key for the lecture's digests before and after the last typed edit.
 const TYPED_KEY: &str = "raftglass.typed.1";

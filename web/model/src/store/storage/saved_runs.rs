@@ -6,7 +6,7 @@
 use super::saved_run::{RunToSave, SavedRun};
 use super::{NotSaved, Storage};
 use crate::store::base::saving::Digest;
-use cluster::sorting::SortWithKey;
+use sorting::SortWithKey;
 use std::cmp::Reverse;
 
 /// The key prefix of saved runs. It is followed by a name that starts with a time.

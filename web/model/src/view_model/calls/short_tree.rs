@@ -5,9 +5,9 @@ use super::values::{brief_text, change_text};
 use super::{CallRowVm, Tree, in_parentheses, repeats_message};
 use analysis::calls::{Calls, is_dispatcher, is_host_call};
 use analysis::function;
-use cluster::sorting::SortWithKey;
 use raft_core::MessageType;
 use raft_core::calls::{Call, Value};
+use sorting::SortWithKey;
 
 const MAX_ROWS: usize = 8;
 /// The maximum number of rows for messages. Each stands for all messages of one type.

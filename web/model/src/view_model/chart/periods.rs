@@ -4,10 +4,10 @@ use super::axis::Axis;
 use super::drawing::{Band, DrawingVm};
 use crate::i18n::{args, keys};
 use crate::view_model::Scene;
-use cluster::sorting::SortWithKey;
 use diagram::Font;
 use outline::history::measurements::Measurements;
 use outline::history::periods::BadPeriod;
+use sorting::SortWithKey;
 use std::cmp::Reverse;
 use wording::speaker::Speaker;
 

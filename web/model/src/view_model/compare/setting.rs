@@ -7,11 +7,11 @@ use crate::view_model::Scene;
 use crate::view_model::chart::{self, DrawingVm};
 use crate::view_model::labels::Choice;
 use cluster::HostKind;
-use cluster::sorting::SortWithKey;
 use cluster::units::{millis, millis_range, percent};
 use outline::history::measurements::Measurements;
 use outline::history::periods::PeriodText;
 use raft_core::NO_LIMIT;
+use sorting::SortWithKey;
 use std::rc::Rc;
 use wording::speaker::Speaker;
 

@@ -4,7 +4,7 @@ use crate::i18n::{self, args, keys};
 use crate::store::base::catalogue;
 use crate::view_model::Scene;
 use analysis::tables;
-use cluster::sorting::SortWithKey;
+use sorting::SortWithKey;
 
 /// Maximum number of results that are listed.
 const MAX_RESULTS: usize = 40;

@@ -7,8 +7,8 @@ use crate::store::run::settings::SettingInfo;
 use crate::view_model::settings::{self, SettingRowVm};
 use crate::view_model::{Scene, labels};
 use cluster::input::{Input, NetworkInput};
-use cluster::sorting::SortWithKey;
 use cluster::view::LinkView;
+use sorting::SortWithKey;
 
 const LINK_SETTINGS: [SettingInfo; 4] =
     [SettingInfo::DELAY, SettingInfo::LOSS, SettingInfo::DUPLICATION, SettingInfo::REORDER];

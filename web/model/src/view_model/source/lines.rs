@@ -8,9 +8,9 @@ use crate::i18n::Locale;
 use crate::view_model::calls::values::arguments;
 use analysis::calls::{Channel, Cursor, FunctionText, SourceTarget, StepCalls, call_name};
 use analysis::{function, tables};
-use cluster::sorting::SortWithKey;
 use raft_core::calls::Call;
 use raft_core::calls::source::Place;
+use sorting::SortWithKey;
 use std::borrow::Cow;
 
 /// The number of spaces per level of indentation in the source files.

@@ -14,9 +14,9 @@ use analysis::calls::{Channel, is_host_call};
 use analysis::follow::Happening;
 use analysis::function;
 use cluster::event::{Event, NetworkEvent};
-use cluster::sorting::SortWithKey;
 use raft_core::NodeId;
 use raft_core::calls::Value;
+use sorting::SortWithKey;
 
 /// Returns the selected call if the source is open and the call's node has an inside to draw.
 fn call_with_inside(scene: Scene, screen: Screen, playback: &Playback) -> Option<SelectedCall> {

@@ -8,13 +8,13 @@ use super::{
     BandVm, ClientLaneVm, DrawingVm, LaneVm, MessageTarget, PathVm, TermLabelVm, TimelineOptions,
 };
 use crate::i18n::{Locale, args, keys};
-use cluster::sorting::SortWithKey;
 use diagram::palette::Palette;
 use diagram::sequence::{self, Arrow, Ending};
 use diagram::style::{RoleStyle, hue};
 use diagram::{MessageWords, Point, Rect, Role};
 use markers::{filtered_markers, markers};
 use raft_core::{MessageType, NodeId, StateType};
+use sorting::SortWithKey;
 use timeline::{Chronicle, EventFilter, Flight, MessageOutcome, Timeline};
 
 /// Maximum number of messages to draw. Above it, heartbeats are omitted first, then responses that

@@ -3,8 +3,8 @@
 use crate::store::run::fault_target::Target;
 use cluster::input::{Input, LinkSettings, NetworkInput, NodeInput, Setting};
 use cluster::prng::Prng;
-use cluster::sorting::SortWithKey;
 use raft_core::NodeId;
+use sorting::SortWithKey;
 use status::Status;
 use timeline::lab::Lab;
 

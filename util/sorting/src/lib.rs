@@ -36,13 +36,12 @@ fn sorting_swaps(len: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::prng::Prng;
 
     #[test]
     fn it_agrees_with_the_stable_sort() {
-        let mut rng = Prng::new(1);
         for len in 0..100 {
-            let mut items = Vec::from_iter((0..len).map(|place| (rng.below(10), place)));
+            let mut items =
+                Vec::from_iter((0..len).map(|place| ((place * place + 7 * len) % 11, place)));
             let mut expected = items.clone();
             expected.sort_by_key(|it| it.0);
             items.sort_with_key(|it| it.0);
