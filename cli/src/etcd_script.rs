@@ -5,10 +5,10 @@ use crate::error::CliError;
 use crate::files;
 use crate::panics::catch;
 use crate::script::{check_violations, format_errors};
-use datadriven::Form;
+use etcd_scripts::Form;
+use etcd_scripts::interaction::{self, Interaction, Script};
+use etcd_scripts::suites::{self, Suite};
 use raft_core::ProbeStrategy;
-use rafttest::interaction::{self, Interaction, Script};
-use rafttest::suites::{self, Suite};
 use script::{self, Difference, OpenOptions, ScriptError, ScriptKind, is_scenario, kind_of};
 use std::path::Path;
 
@@ -42,7 +42,7 @@ pub(crate) fn compare(file: &Path, source: &str, probe: ProbeStrategy) -> Result
         return check_violations(file, &run)
             .map_err(|error| CliError::Failed(format!("{error}\n")));
     }
-    let directives = datadriven::parse(source, Form::Strict).map_err(invalid)?;
+    let directives = etcd_scripts::parse(source, Form::Strict).map_err(invalid)?;
     if directives.is_empty() {
         let reason = "the file contains no commands";
         return Err(invalid(ScriptError::new(1, reason)));

@@ -40,7 +40,7 @@ pub(crate) fn name(path: &Path) -> String {
     if is_dash(path) {
         return "<stdin>".to_owned();
     }
-    etcd_text::escape_controls(&path.to_string_lossy())
+    bilingual::escape_controls(&path.to_string_lossy())
 }
 
 /// Like [`find`], but also accepts the name of a built-in scenario.
@@ -124,7 +124,7 @@ pub(crate) fn read(path: &Path) -> Result<String, PathError> {
 
 /// Decodes the bytes that were read from `path`.
 pub(crate) fn decode(path: &Path, bytes: Vec<u8>) -> Result<String, PathError> {
-    datadriven::decode(bytes).map_err(|error| PathError::new(path, error))
+    etcd_scripts::decode(bytes).map_err(|error| PathError::new(path, error))
 }
 
 /// Reads the bytes of a file, a pipe or standard input.

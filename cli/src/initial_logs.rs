@@ -1,9 +1,9 @@
 //! Checks whether Raft can produce the logs that a script's `disk` lines set.
+use narration::i18n::Locale;
+use narration::keys;
 use puzzle::Reachability;
 use puzzle::report::{self, Language};
 use script::{InitialLogs, OpenOptions, Run, ScriptError};
-use story::i18n::Locale;
-use story::keys;
 
 /// Returns a sentence that says why Raft cannot produce the run's initial logs. Returns `None` if
 /// it can, or if the solver cannot tell.

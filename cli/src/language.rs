@@ -1,7 +1,7 @@
 //! The global `--language` option.
+use bilingual::Language;
 use clap::ValueEnum;
-use etcd_text::Language;
-use story::i18n::Locale;
+use narration::i18n::Locale;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum LanguageOption {

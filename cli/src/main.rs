@@ -150,7 +150,7 @@ fn print_parse_result(error: &clap::Error) -> Outcome {
     let text = error.render().to_string();
     if error.use_stderr() {
         for line in text.lines() {
-            eprintln!("{}", etcd_text::escape_controls(line));
+            eprintln!("{}", bilingual::escape_controls(line));
         }
         Outcome::UsageError
     } else {

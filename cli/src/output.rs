@@ -66,7 +66,7 @@ pub(crate) fn escape_json(json: &str) -> String {
 fn is_terminal_control(character: char) -> bool {
     let mut buffer = [0; 4];
     let text = &*character.encode_utf8(&mut buffer);
-    etcd_text::escape_controls(text) != text
+    bilingual::escape_controls(text) != text
 }
 
 /// Formats a value as one line of JSON that is safe to print.

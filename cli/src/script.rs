@@ -5,10 +5,10 @@ use crate::error::CliError;
 use crate::files::{self, PathError};
 use crate::initial_logs;
 use cluster::event::Violation;
+use narration::i18n::Locale;
 use script::library::DEFAULT_SEED;
 use script::{self, OpenOptions, Run, ScriptError};
 use std::path::Path;
-use story::i18n::Locale;
 use timeline::Timeline;
 
 /// The maximum number of steps played of an etcd test script or a trace.

@@ -85,7 +85,7 @@ fn top_level_directories_depend_on_each_other_one_way() {
     for Dependency { package, from, to, is_for_tests } in local_dependencies() {
         assert!(top(&to) != "xtask" || package == "xtask", "{package} depends on {to}");
         // Any test may use the shared helpers, although other crates in `tests/` use the libraries.
-        if top(&from) != top(&to) && !(is_for_tests && to == "tests/support") {
+        if top(&from) != top(&to) && !(is_for_tests && to == "tests/test-support") {
             edges.insert((top(&from), top(&to)));
         }
     }

@@ -1,6 +1,6 @@
 //! Recognizes a student in another class list, where the name can be spelled differently.
 use super::{IdKind, Student, names};
-use datadriven::closest_match;
+use etcd_scripts::closest_match;
 use std::collections::BTreeSet;
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;

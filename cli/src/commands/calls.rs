@@ -7,7 +7,7 @@ use crate::script::{STEP_LIMIT, check_completed, play_file, print_seed_note, res
 use clap::{Args, ValueEnum};
 use cluster::event::{Event, LabEvent};
 use cluster::input::Input;
-use inspector::{etcd_tree, text};
+use etcd_map::{etcd_tree, text};
 use raft_core::NodeId;
 use raft_core::calls::{self, Call, Value};
 use script::command_text;

@@ -12,8 +12,8 @@ use crate::script::{
 };
 use crate::{class_list, etcd_script, files};
 use clap::Args;
-use datadriven::{Form, closest_match, suggest};
-use inspector::catalogue;
+use etcd_map::catalogue;
+use etcd_scripts::{Form, closest_match, suggest};
 use script::{self, OpenOptions, Run, ScriptError, ScriptKind, kind_of};
 use std::path::{Path, PathBuf};
 use trace::recording::{CHECKED_INVARIANTS, Finding, Liveness, MAJORITY_INVARIANTS, Recording};
@@ -119,7 +119,7 @@ fn is_script(file: &Path) -> bool {
         return true;
     }
     let source = files::read(file).unwrap_or_default();
-    let first = datadriven::parse(&source, Form::Loose).unwrap_or_default();
+    let first = etcd_scripts::parse(&source, Form::Loose).unwrap_or_default();
     script::is_scenario(&source)
         || trace::is_trace(&source)
         || etcd_script::has_recorded_outputs(&source)

@@ -31,7 +31,7 @@ pub(crate) fn run(options: &Options, cli: Command) -> Result<Outcome, CliError> 
         None => &cli,
         Some(name) => cli.find_subcommand(name).ok_or_else(|| {
             let names = Vec::from_iter(cli.get_subcommands().map(Command::get_name));
-            let (names, name) = (names.join(", "), etcd_text::escape_controls(name));
+            let (names, name) = (names.join(", "), bilingual::escape_controls(name));
             CliError::Usage(format!("expected one of {names}, found `{name}`"))
         })?,
     };

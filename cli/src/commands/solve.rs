@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 mod json;
 mod proof;
 
-etcd_text::templates! {
+bilingual::templates! {
     const SCRIPT_ONLY = {
         en: "--elect, --commit, --overwrite and --start print a script, so remove --format",
         zh: "--elect、--commit、--overwrite 和 --start 输出的是脚本，请去掉 --format",

@@ -5,13 +5,13 @@ use crate::outcome::Outcome;
 use crate::output;
 use crate::script::{check_completed, play_to_end, print_seed_note, read_and_play_in};
 use clap::Args;
-use outline::history::HistoryReader;
-use outline::load::{self, Tally};
-use outline::{Line, Transcript};
+use history::HistoryReader;
+use narration::format::{Depth, time};
+use narration::i18n::Locale;
+use narration::rich_text::plain;
 use std::path::PathBuf;
-use story::format::{Depth, time};
-use story::i18n::Locale;
-use story::rich_text::plain;
+use stops::load::{self, Tally};
+use stops::{Line, Transcript};
 use timeline::Timeline;
 
 #[derive(Debug, Args)]

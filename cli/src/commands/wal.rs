@@ -4,14 +4,14 @@ use crate::error::CliError;
 use crate::files;
 use crate::outcome::Outcome;
 use crate::{output, table};
+use bilingual::Language;
 use clap::{Args, ValueEnum};
-use etcd_text::Language;
 use etcd_wal::{Cluster, Member, Reader};
 use serde_json::{Value, json};
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
-etcd_text::templates! {
+bilingual::templates! {
     const LOGS_MATCH = { en: "All logs match up to index {index}.", zh: "所有日志在索引 {index} 及之前一致。" };
     const MEMBER = { en: "member", zh: "成员" };
     const TERM = { en: "term", zh: "任期" };
@@ -122,7 +122,7 @@ fn comparison_text(cluster: &Cluster, language: Language) -> String {
     }
     let _ = writeln!(text, "\n{}", state_table(cluster, language));
     if cluster.members.len() > 1 {
-        let args = etcd_text::Args::new().text("index", cluster.agree);
+        let args = bilingual::Args::new().text("index", cluster.agree);
         let _ = writeln!(text, "{}\n", LOGS_MATCH.format(language, &args));
     }
     text + &entry_table(cluster, language)
@@ -139,7 +139,7 @@ fn state_table(cluster: &Cluster, language: Language) -> String {
     rows.extend(members.iter().map(|member| {
         let vote = Some(member.state.vote).filter(|vote| *vote != 0);
         let range =
-            etcd_text::Args::new().text("first", member.first()).text("last", member.last().index);
+            bilingual::Args::new().text("first", member.first()).text("last", member.last().index);
         let entries = INDEX_RANGE.format(language, &range);
         let numbers = [member.state.commit, member.snapshot.index].map(|number| number.to_string());
         let [commit, snapshot] = numbers;

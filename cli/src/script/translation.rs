@@ -1,7 +1,7 @@
 //! Translates the reasons of script errors into Chinese.
 use cluster::input::InputError;
-use datadriven::{Expected, Reason, ScriptError};
-use story::i18n::Locale;
+use etcd_scripts::{Expected, Reason, ScriptError};
+use narration::i18n::Locale;
 
 /// Returns the error with its reason in the language of `locale`.
 pub(super) fn localize(error: ScriptError, locale: Locale) -> ScriptError {

@@ -124,7 +124,7 @@ fn every_invalid_line_of_a_scenario_is_reported() {
 #[test]
 fn tell_prints_the_history_with_its_counts_in_either_language() {
     let dir = TestDir::new("history");
-    dir.write("a.raft", include_str!("../../../sim/outline/tests/history/split.raft"));
+    dir.write("a.raft", include_str!("../../../explain/history/tests/history/split.raft"));
     let printed = dir.exits(0, "tell a.raft --history --details").out;
     assert!(printed.contains(" 461  ✕ x=1 can never commit\n"), "{printed}");
     assert!(printed.ends_with("\n5 writes: 3 committed, 2 never will, 0 undecided\n"), "{printed}");

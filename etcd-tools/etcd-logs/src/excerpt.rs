@@ -6,7 +6,7 @@ use crate::collector::MAX_EXCERPT_LINES;
 use crate::event::{Event, EventKind, LineLocation};
 use crate::finding::{Finding, FindingKind};
 use crate::message::contains;
-use etcd_text::{Args, Language, Localized};
+use bilingual::{Args, Language, Localized};
 use std::mem::discriminant;
 use topics::TOPICS;
 

@@ -25,7 +25,7 @@ mod time;
 mod unpack;
 
 pub use analysis::{Analysis, Leadership, Member, Silence, Span, Vote};
-pub use etcd_text::Language;
+pub use bilingual::Language;
 pub use event::{
     ConnectionError, Event, EventKind, Failure, LineLocation, LogEnd, Role, VoteOutcome,
 };

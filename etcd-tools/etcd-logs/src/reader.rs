@@ -7,7 +7,7 @@ use crate::excerpt::{Excerpt, Note, drop_findings_that_need_time};
 use crate::prune::prune;
 use crate::time::Time;
 use crate::unpack::{Part, Unpacker, Unreadable};
-use etcd_text::escape_controls;
+use bilingual::escape_controls;
 use memchr::memchr_iter;
 use std::collections::BTreeSet;
 use std::path::MAIN_SEPARATOR;

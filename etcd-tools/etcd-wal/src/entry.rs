@@ -2,7 +2,7 @@
 //! `put key=value`.
 use crate::defect::Defect;
 use crate::protobuf::Fields;
-use etcd_text::escape_controls;
+use bilingual::escape_controls;
 use raft_core::NodeId;
 use std::fmt::Write;
 

@@ -3,8 +3,8 @@ use crate::defect::{SkipReason, SkippedFile};
 use crate::entry::{Detail, MemberName};
 use crate::segment::{Segment, SegmentDecoder};
 use crate::snapshot::{MAX_SNAPSHOT_SIZE, SnapshotFile};
+use bilingual::escape_controls;
 use etcd_archive::{Completeness, Error, Extractor, Sink};
-use etcd_text::escape_controls;
 use std::io::{ErrorKind, Read};
 use std::ops::ControlFlow;
 

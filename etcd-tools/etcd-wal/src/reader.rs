@@ -6,7 +6,7 @@ use crate::files::read_files;
 use crate::member::Member;
 use crate::segment::Segment;
 use crate::snapshot::SnapshotFile;
-use etcd_text::Localized;
+use bilingual::Localized;
 use raft_core::NodeId;
 use std::collections::BTreeMap;
 use std::io::Read;

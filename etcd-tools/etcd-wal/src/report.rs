@@ -2,7 +2,7 @@
 use crate::cluster::Cluster;
 use crate::member::Member;
 use crate::templates;
-use etcd_text::Localized;
+use bilingual::Localized;
 
 impl Cluster {
     /// Returns a text that names the newest log and describes how each other log differs from it.

@@ -4,7 +4,7 @@ use crate::conf_change::Outcome;
 use crate::log::Entry;
 use crate::member::Member;
 use crate::reader::MAX_MEMBERS;
-use etcd_text::Localized;
+use bilingual::Localized;
 use raft_core::raftpb::{ConfChangeSingle, conf_changes_to_string};
 use raft_core::{ConfState, Index, NodeId};
 use std::fmt::Write;

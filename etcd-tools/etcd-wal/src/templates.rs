@@ -9,11 +9,11 @@ pub(crate) use problems::{corrupt_wal, torn_wal};
 pub(crate) use verdict::{absent_members, removed_members, with_incomplete_copies};
 
 use crate::member::Member;
-use etcd_text::{Args, Localized};
+use bilingual::{Args, Localized};
 
 type Text = Localized<String>;
 
-etcd_text::templates! {
+bilingual::templates! {
     const AND = { en: "{first} and {last}", zh: "{first}、{last}" };
     const OR = { en: "{first} or {last}", zh: "{first} 或 {last}" };
     const AND_SEPARATOR = { en: ", ", zh: "、" };

@@ -1,7 +1,7 @@
 //! Tests that each destructive step appears only when the data directories support it, and that
 //! its warning names the writes at risk. `recordings.rs` and `recoveries.rs` describe the input.
 use crate::recorded;
-use etcd_text::Localized;
+use bilingual::Localized;
 use etcd_wal::Reader;
 use std::fs;
 

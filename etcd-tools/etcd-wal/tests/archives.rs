@@ -1,7 +1,7 @@
 //! Tests of reading data directories from archives, including truncated and huge ones.
 use crate::recorded;
+use bilingual::Localized;
 use etcd_archive::builders::{File, TarFormat, ZipOptions, gzip, tar, zip};
-use etcd_text::Localized;
 use etcd_wal::{Cluster, Reader};
 use std::io::{self, Read};
 

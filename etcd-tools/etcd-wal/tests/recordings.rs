@@ -14,8 +14,8 @@
 //! - `removal`: m1 was the only member running when it was asked to remove m2.
 //! - `alone`: m2 was started with `--force-new-cluster`.
 use crate::recorded;
+use bilingual::Localized;
 use etcd_archive::builders::gzip;
-use etcd_text::Localized;
 use etcd_wal::{Cluster, Reader};
 use raft_core::Index;
 use std::fs;

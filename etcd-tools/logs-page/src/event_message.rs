@@ -2,8 +2,8 @@
 use crate::lookup::Lookup;
 use crate::templates;
 use crate::totals::count_members;
+use bilingual::{Args, Localized};
 use etcd_logs::{Analysis, Event, EventKind, Failure, Language, Role, Time, VoteOutcome, duration};
-use etcd_text::{Args, Localized};
 
 /// A template and its arguments, apart from the member that logged the event.
 type Message = (Localized, Args);

@@ -4,8 +4,8 @@ use crate::link::script_link;
 use crate::markup::{escape, to_html};
 use crate::page::Page;
 use crate::templates;
+use bilingual::{Args, Localized};
 use etcd_logs::{Certainty, Finding, LineLocation, Member, Note};
-use etcd_text::{Args, Localized};
 use std::ops::Range;
 
 /// The number of events that are shown before the one at the cursor.

@@ -3,8 +3,8 @@
 use crate::geometry::Geometry;
 use crate::page::Page;
 use crate::templates;
+use bilingual::Args;
 use etcd_logs::{Role, Span, duration};
-use etcd_text::Args;
 use std::fmt::Write;
 
 /// The number of `term-N` color classes that terms cycle through.

@@ -1,7 +1,7 @@
 //! Maps each kind of finding to the lesson that explains its background.
 use crate::templates;
+use bilingual::Localized;
 use etcd_logs::FindingKind;
-use etcd_text::Localized;
 
 /// A link to a built-in lesson.
 pub(crate) struct Lesson {

@@ -1,6 +1,6 @@
 //! Converts text to HTML. Text from the user's files must never become an element.
 
-pub(crate) use etcd_text::html::escape;
+pub(crate) use bilingual::html::escape;
 
 /// Escapes text, and converts `**names**` to bold and `` `commands` `` to code.
 pub(crate) fn to_html(sentence: &str) -> String {

@@ -4,7 +4,7 @@ use crate::link::script_link;
 use crate::markup::escape;
 use crate::page::{Page, Screen};
 use crate::templates;
-use etcd_text::{Args, Localized};
+use bilingual::{Args, Localized};
 use etcd_wal::{Cluster, Member, Reader};
 
 /// The length in bytes from which a note scrolls, so that a long list of keys does not push the

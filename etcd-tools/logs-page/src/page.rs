@@ -5,10 +5,10 @@ use crate::members::Comparison;
 use crate::templates;
 use crate::time::UtcOffset;
 use crate::view::View;
+use bilingual::{Args, Localized, escape_controls};
 use etcd_logs::{
     Analysis, Event, EventKind, Language, LineLocation, LogEnd, Note, ReadProgress, Span, Time,
 };
-use etcd_text::{Args, Localized, escape_controls};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A quoted log line is truncated to this many characters.

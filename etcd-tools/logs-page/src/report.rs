@@ -1,8 +1,8 @@
 //! Formats the times at which a finding occurred, and the finding as plain text to paste in a chat.
 use crate::page::Page;
 use crate::templates;
+use bilingual::Args;
 use etcd_logs::{Explanation, Finding, FindingKind, Time, duration};
-use etcd_text::Args;
 
 /// A shorter period, in microseconds, is shown without its end time.
 const MIN_PERIOD_WITH_END: i64 = 100_000;

@@ -2,7 +2,7 @@
 use crate::markup::escape;
 use crate::page::Page;
 use crate::templates;
-use etcd_text::{Args, Localized};
+use bilingual::{Args, Localized};
 
 const BYTES_PER_MEGABYTE: f64 = 1e6;
 

@@ -1,6 +1,6 @@
 //! All text of the page, in English and Chinese.
 
-etcd_text::templates! {
+bilingual::templates! {
     // The header.
     pub(crate) const LANGUAGE_TAG = { en: "en", zh: "zh-Hans" };
     pub(crate) const EMBED_LOCALE = { en: "en", zh: "zh" };

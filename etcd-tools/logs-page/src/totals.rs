@@ -2,8 +2,8 @@
 use crate::markup::escape;
 use crate::page::Page;
 use crate::templates;
+use bilingual::Args;
 use etcd_logs::{Analysis, Downtime, FindingKind, duration};
-use etcd_text::Args;
 
 impl Page {
     pub(crate) fn render_totals(&self) -> String {

@@ -1,7 +1,7 @@
 //! Events, which report what happened in a step, in the order in which it happened.
 //!
-//! Events are plain data. `Display` prints one line per event, and the `story` crate builds the
-//! narration from them.
+//! Events are plain data. `Display` prints one line per event, and the `narration` crate builds
+//! the narration from them.
 //!
 //! The table of events in `docs/command-line.md` is generated from the comments on the variants in
 //! the submodules.

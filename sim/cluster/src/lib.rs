@@ -23,6 +23,7 @@ fn unrecorded<T>(work: impl FnOnce() -> T) -> T {
 }
 
 pub mod event;
+pub mod facts;
 pub mod input;
 pub mod view;
 

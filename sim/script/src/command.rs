@@ -13,7 +13,7 @@ use crate::subject_cue::{QuestionKind, SubjectCue};
 use cluster::ClusterConfig;
 use cluster::input::{Input, MessageInput};
 use cluster::view::HostStage;
-use datadriven::Expected;
+use etcd_scripts::Expected;
 use raft_core::NodeId;
 use std::sync::Arc;
 

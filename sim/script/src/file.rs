@@ -11,8 +11,8 @@ use super::scope::{MarkRequirement, MarkUse, Scope};
 use super::spelling;
 use super::statement::Statement;
 use super::{Caption, NO_COMMAND, Names, OpenOptions, alias, commands};
-use datadriven::{ERROR_LIMIT, ScriptError};
-use datadriven::{Expected, Reason};
+use etcd_scripts::{ERROR_LIMIT, ScriptError};
+use etcd_scripts::{Expected, Reason};
 use sorting::SortWithKey;
 use std::sync::Arc;
 

@@ -1,7 +1,7 @@
 //! Detects whether a script is a scenario or one of the kinds of etcd test script.
 use super::{SEPARATOR, commands};
-use datadriven::{Directive, closest_match};
-use rafttest::interaction;
+use etcd_scripts::interaction;
+use etcd_scripts::{Directive, closest_match};
 use std::iter;
 
 /// The kind of a script, which determines how it is run.

@@ -1,6 +1,6 @@
 //! Parses the tokens of a command with winnow: words, numbers, durations, names and quoted strings.
 //! Also quotes strings for output.
-use datadriven::Expected;
+use etcd_scripts::Expected;
 use std::sync::Arc;
 use winnow::LocatingSlice;
 use winnow::Parser;
@@ -35,12 +35,12 @@ impl SyntaxError {
 
     /// Returns the description of what was expected, followed by the suggestion if there is one.
     pub(super) fn text(&self) -> String {
-        datadriven::suggest(&self.expected.to_string(), self.similar.as_deref())
+        etcd_scripts::suggest(&self.expected.to_string(), self.similar.as_deref())
     }
 
     /// Adds the `known` word that is closest to `written` as a suggestion.
     pub(super) fn suggest(self, written: &str, known: &[&str]) -> Self {
-        let similar = datadriven::closest_match(written, known.iter().copied());
+        let similar = etcd_scripts::closest_match(written, known.iter().copied());
         Self { similar, ..self }
     }
 }

@@ -53,7 +53,7 @@ mod version;
 mod write;
 
 pub use commands::{command_text, reset, settings};
-pub use datadriven::{DecodeError, Difference, ERROR_LIMIT, ScriptError, closest_match, decode};
+pub use etcd_scripts::{DecodeError, Difference, ERROR_LIMIT, ScriptError, closest_match, decode};
 pub use format::format;
 pub use header::{names_seed, with_seed};
 pub use initial_logs::{InitialLogs, puzzle_row};
@@ -77,11 +77,11 @@ pub use version::{pin_to_version, unpin};
 pub use write::write;
 pub use write::{Captions, write_captioned};
 
-use datadriven::Form;
+use etcd_scripts::Form;
+use etcd_scripts::interaction::{self, Interaction, Script};
 use file::Parser;
 use player::OnFailure;
 use raft_core::ProbeStrategy;
-use rafttest::interaction::{self, Interaction, Script};
 use timeline::Timeline;
 use timeline::lab::Lab;
 use trace::recording::Recording;
@@ -198,10 +198,10 @@ fn check_action_count(
 
 /// Opens an etcd interaction test at its start. Fails for every other kind of script.
 fn open_etcd_script(source: &str, options: &OpenOptions) -> Result<Timeline, ScriptError> {
-    let directives = datadriven::parse(source, Form::Loose)?;
+    let directives = etcd_scripts::parse(source, Form::Loose)?;
     match kind_of(&directives) {
         ScriptKind::Scenario => {
-            let (first, expected) = (&directives[0], datadriven::Expected::ClusterFirst);
+            let (first, expected) = (&directives[0], etcd_scripts::Expected::ClusterFirst);
             let found = Some(&*first.command);
             Err(ScriptError::unexpected(first.line, 1, expected, found))
         }
@@ -226,7 +226,7 @@ pub fn fresh_cluster(nodes: u64, seed: u64, probe: ProbeStrategy) -> Result<Time
 }
 
 /// Returns the error for a script that contains no known command, or no command at all.
-fn unknown_command(directives: &[datadriven::Directive]) -> ScriptError {
+fn unknown_command(directives: &[etcd_scripts::Directive]) -> ScriptError {
     match directives.first() {
         Some(first) => {
             let mut names = interaction::command_names();

@@ -3,7 +3,7 @@ use super::alias::NODE_PREFIX;
 use super::lex::{self, ParseResult, SyntaxError, TokenStream};
 use super::scope::Scope;
 use super::value::LEADER;
-use datadriven::Expected;
+use etcd_scripts::Expected;
 use raft_core::{MessageType, NodeId};
 
 /// Formats no values as an empty string, one value as itself, and several values in parentheses.

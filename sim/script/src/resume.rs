@@ -1,7 +1,7 @@
 //! Runs additional commands on an existing timeline.
 use super::file::Parser;
 use super::{OpenOptions, player};
-use datadriven::ScriptError;
+use etcd_scripts::ScriptError;
 use timeline::Timeline;
 
 /// Runs commands at the current position, as if they continued the timeline's script. If the

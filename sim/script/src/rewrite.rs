@@ -1,9 +1,9 @@
 //! Replaces the recorded outputs of a script with its actual outputs.
 use super::{ScriptError, ScriptKind, is_scenario, kind_of, unknown_command};
-use datadriven::Form;
+use etcd_scripts::Form;
+use etcd_scripts::interaction::{self, Interaction, Script};
+use etcd_scripts::suites::{self, Suite};
 use raft_core::ProbeStrategy;
-use rafttest::interaction::{self, Interaction, Script};
-use rafttest::suites::{self, Suite};
 
 /// Runs a script and returns its text with the actual output of each command. Comments and layout
 /// are preserved. A scenario has no recorded outputs and is returned unchanged.
@@ -11,7 +11,7 @@ pub fn rewrite(source: &str, probe: ProbeStrategy) -> Result<String, ScriptError
     if is_scenario(source) {
         return Ok(source.to_string());
     }
-    let directives = datadriven::parse(source, Form::Strict)?;
+    let directives = etcd_scripts::parse(source, Form::Strict)?;
     if directives.is_empty() {
         return Err(unknown_command(&directives));
     }
@@ -23,5 +23,5 @@ pub fn rewrite(source: &str, probe: ProbeStrategy) -> Result<String, ScriptError
             interaction::outputs(&mut Interaction::new(script).with_probe(probe))?
         }
     };
-    Ok(datadriven::record(source, &directives, &outputs))
+    Ok(etcd_scripts::record(source, &directives, &outputs))
 }

@@ -4,7 +4,7 @@ use super::predicate::Predicate;
 use super::question::Question;
 use cluster::event::Violation;
 use cluster::input::{Input, Setting};
-use datadriven::ScriptError;
+use etcd_scripts::ScriptError;
 use raft_core::{Index, NodeId};
 use std::cell::Cell;
 use std::fmt;

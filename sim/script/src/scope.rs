@@ -3,7 +3,7 @@ use super::alias::{self, AliasKind, AliasUse, NODE_PREFIX};
 use super::lex::{ParseResult, SyntaxError};
 use super::list::parse_node_id;
 use super::value::LEADER;
-use datadriven::Expected;
+use etcd_scripts::Expected;
 use raft_core::NodeId;
 use std::cell::RefCell;
 use std::sync::Arc;

@@ -3,7 +3,7 @@
 use super::command::{Args, Command};
 use super::lex::ParseResult;
 use cluster::input::MAX_LOAD_RATE;
-use datadriven::Expected;
+use etcd_scripts::Expected;
 
 /// Returns `text`, or an empty string on WebAssembly, which does not generate the language
 /// reference and so saves the space.

@@ -16,7 +16,7 @@ pub(super) fn usual(written: &str, nodes: Option<u64>) -> String {
     let text = if written.is_ascii() || parses_as_written(written, nodes) {
         written.to_owned()
     } else {
-        datadriven::normalize_punctuation(written)
+        etcd_scripts::normalize_punctuation(written)
     };
     if !text.contains(|c: char| c == '\'' || c.is_ascii_uppercase()) {
         return text;

@@ -5,7 +5,7 @@ use super::list::parse_node_id;
 use super::scope::Scope;
 use super::spec::{ArgSpec, ArgSyntax, ArgType, CommandSpec};
 use super::value::{self, Value};
-use datadriven::Expected;
+use etcd_scripts::Expected;
 use raft_core::NodeId;
 use std::fmt;
 

@@ -8,7 +8,7 @@ use super::spec::ArgType;
 use cluster::input::MAX_LOAD_RATE;
 use cluster::rule::{NAMES, Rule};
 use cluster::units;
-use datadriven::Expected;
+use etcd_scripts::Expected;
 use raft_core::raftpb::{conf_changes_from_str, conf_changes_to_string};
 use raft_core::{ConfChangeSingle, MessageType, NO_LIMIT, NodeId};
 use std::fmt;
@@ -270,7 +270,7 @@ fn parse_bool(input: &mut TokenStream<'_>) -> Option<bool> {
     match lex::item(input)? {
         "on" => Some(true),
         "off" => Some(false),
-        word => datadriven::args::parse_bool(word),
+        word => etcd_scripts::args::parse_bool(word),
     }
 }
 

@@ -1,8 +1,8 @@
 //! Property tests that no text makes a parser panic and no valid script makes the driver panic.
-use datadriven::{Form, parse_line};
+use etcd_scripts::interaction::Script;
+use etcd_scripts::{Form, parse_line};
 use proptest::prelude::*;
 use raft_core::ProbeStrategy;
-use rafttest::interaction::Script;
 use script::{OpenOptions, Predicate, format, open, play, rewrite};
 use test_support::sweep;
 
@@ -58,7 +58,7 @@ proptest! {
     #[test]
     fn any_text_gives_directives_or_an_error(text in text()) {
         for form in [Form::Strict, Form::Loose] {
-            match datadriven::parse(&text, form) {
+            match etcd_scripts::parse(&text, form) {
                 Ok(directives) => {
                     let lines = text.lines().count();
                     prop_assert!(directives.iter().all(|d| (1..=lines).contains(&d.line)));

@@ -1,9 +1,9 @@
 //! Tests that the quorum and confchange scripts, both ours and etcd's, produce their recorded
 //! outputs, and that `rewrite` preserves them.
-use datadriven::{Directive, Form};
+use etcd_scripts::suites::{self, Suite};
+use etcd_scripts::{Directive, Form};
 use expect_test::expect_file;
 use raft_core::ProbeStrategy;
-use rafttest::suites::{self, Suite};
 use script::{ScriptKind, kind_of, rewrite};
 use test_support::corpus::{self, ScriptFile};
 use test_support::recorded_errors;
@@ -14,7 +14,7 @@ const SUITES: [(Suite, ScriptKind, &str); 2] = [
 ];
 
 fn directives(text: &str) -> Vec<Directive> {
-    datadriven::parse(text, Form::Strict).expect("the script should parse")
+    etcd_scripts::parse(text, Form::Strict).expect("the script should parse")
 }
 
 fn assert_passes(suite: Suite, scripts: &[ScriptFile]) {
@@ -71,7 +71,7 @@ fn etcd_scripts_are_recognized_and_survive_rewriting() {
 #[test]
 fn the_kind_of_a_script_follows_from_its_commands() {
     let kind = |text: &str| {
-        kind_of(&datadriven::parse(text, Form::Loose).expect("the script should parse"))
+        kind_of(&etcd_scripts::parse(text, Form::Loose).expect("the script should parse"))
     };
     assert_eq!(kind("fly\ncommitted"), ScriptKind::Quorum);
     assert_eq!(kind("status 1\nleave-joint\nsimple"), ScriptKind::ConfChange);

@@ -10,8 +10,8 @@ use cluster::view::{
     StorageView,
 };
 use cluster::{Cluster, ClusterConfig, SimulatorVersion};
+use etcd_scripts::interaction::Interaction;
 use raft_core::{ConfState, Index, Message, NodeId, ProbeStrategy, StateType, Term};
-use rafttest::interaction::Interaction;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 use trace::recording::Recording;

@@ -1,5 +1,5 @@
 //! Typed access to the fields of a JSON object, with errors that name the field.
-use datadriven::closest_match;
+use etcd_scripts::closest_match;
 use serde_json::{Map, Value};
 use std::cell::RefCell;
 

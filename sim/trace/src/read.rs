@@ -7,7 +7,7 @@ use super::json::{Object, UnknownField};
 use super::objects::{FoundObject, Objects, find_object_start};
 use super::runs::{Part, Run};
 use super::{NodeAtStart, Record, RecordKind, Trace, VERSION};
-use datadriven::{ERROR_LIMIT, ScriptError, closest_match, suggest};
+use etcd_scripts::{ERROR_LIMIT, ScriptError, closest_match, suggest};
 use raft_core::StateType;
 use serde_json::Value;
 use sorting::SortWithKey;

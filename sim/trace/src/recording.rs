@@ -30,7 +30,7 @@ pub use majority::MAJORITY_INVARIANTS;
 use cluster::event::{Event, Violation};
 use cluster::input::{Input, InputError};
 use cluster::view::{EntryView, MessageView, NodeView};
-use datadriven::ScriptError;
+use etcd_scripts::ScriptError;
 use indexed_trace::IndexedTrace;
 use raft_core::{ConfState, Index, NodeId};
 use state::State;

@@ -8,8 +8,8 @@ use crate::store::base::scenarios;
 use crate::store::base::scenarios::{TRANSITIONS_SCENARIO, is_built_in_scenario};
 use crate::store::screen::state::ScreenState;
 use crate::store::storage::saved_run::SavedText;
-use analysis::examples::{self, ExampleRun};
-use analysis::tables;
+use causes::examples::{self, ExampleRun};
+use causes::tables;
 
 /// Returns the path of an asset that the action needs and that has not been fetched yet.
 pub fn missing_file(action: &Action, store: &Store) -> Option<String> {

@@ -1,7 +1,7 @@
 //! Localization of the web app. The texts are in `text/i18n/locales/`, and the app fetches only the
 //! file of the current language.
 use crate::store::base::stories;
-pub(crate) use analysis::role::role_key;
+pub(crate) use causes::role::role_key;
 pub use i18n::{Key, Locale, args, keys};
 
 /// Returns the title of a built-in scenario.
@@ -11,7 +11,7 @@ pub(crate) fn scenario_title(locale: Locale, id: &str) -> String {
 
 /// Returns the sentence that says what to watch for in a built-in scenario.
 pub(crate) fn scenario_hint(locale: Locale, id: &str) -> String {
-    match stories::rule(id).and_then(story::rule_key) {
+    match stories::rule(id).and_then(narration::rule_key) {
         Some(key) => locale.format(keys::STORY_WITHOUT_RULE, args![rule = locale.get(key)]),
         None => text_or_key(locale, format!("watch.{id}")),
     }
@@ -47,17 +47,18 @@ mod tests {
         let files = [
             "src",
             "../src",
-            "../diagram/src",
-            "../../sim/analysis/src",
-            "../../sim/outline/src",
-            "../../sim/story/src",
-            "../../sim/wording/src",
+            "../../draw/diagram/src",
+            "../../explain/causes/src",
+            "../../explain/stops/src",
+            "../../explain/history/src",
+            "../../explain/narration/src",
+            "../../explain/sentences/src",
             "../../text/i18n/src",
         ]
         .map(|dir| sources(&web.join(dir)))
         .concat();
         // The tables of sentences are skipped, because they also list an unused one.
-        let tables = ["sentences/table.rs", "sentences/history_table.rs"];
+        let tables = ["properties/table.rs", "properties/history_table.rs"];
         let files = files.iter().filter(|(path, _)| !tables.iter().any(|it| path.ends_with(it)));
         let is_separator = |c: char| !c.is_ascii_alphanumeric() && c != '_';
         let identifiers: BTreeSet<&str> =

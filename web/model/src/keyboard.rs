@@ -7,7 +7,7 @@ use crate::i18n::{Key, keys};
 use crate::mode::Tabs;
 use crate::store::Store;
 use crate::store::screen::presentation::Presentation;
-use analysis::calls::Stride;
+use causes::calls::Stride;
 
 /// The kind of element that has the focus when a key is pressed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

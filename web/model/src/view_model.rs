@@ -53,5 +53,5 @@ pub mod why;
 #[cfg(test)]
 pub(crate) mod fixture;
 
-pub use ::story::rich_text;
+pub use ::narration::rich_text;
 pub use scene::Scene;

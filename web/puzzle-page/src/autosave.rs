@@ -9,7 +9,7 @@ mod tests;
 
 use crate::state::{Action, State};
 use crate::templates;
-use etcd_text::Localized;
+use bilingual::Localized;
 
 /// The start of each key in `sessionStorage`. The original fragment follows.
 const KEY_PREFIX: &str = "raftglass.puzzle.1";

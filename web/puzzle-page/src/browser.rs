@@ -1,8 +1,8 @@
 //! The page's access to the browser: its options, its URL, storage, the clipboard and the focus.
 
 use crate::autosave::{Entry, Tab};
-use etcd_text::Language;
-use etcd_text::preferences::{self, StoredPreferences};
+use bilingual::Language;
+use bilingual::preferences::{self, StoredPreferences};
 use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
 use web_sys::{Element, HtmlElement, HtmlInputElement, Url, window};
 

@@ -6,7 +6,7 @@ use crate::host::{self, Host};
 use crate::link::Proof;
 use crate::state::{Action, Edit, Notice, State};
 use crate::{templates, view};
-use etcd_text::Language;
+use bilingual::Language;
 use puzzle::Reachability;
 use puzzle::exercise::{ExerciseLink, Level};
 use yew::{Component, Context, Html};
@@ -125,7 +125,7 @@ impl Page {
     }
 
     /// Opens a run in the main app. An embed uses a new tab, because its iframe is too small.
-    fn play(&self, proof: Proof) -> Result<(), etcd_text::Localized> {
+    fn play(&self, proof: Proof) -> Result<(), bilingual::Localized> {
         let analysis = self.state.visible_answers().ok_or(templates::FIX_TEXT)?;
         let failure = match analysis.solution.reachability {
             Reachability::Unreachable(_) => templates::CANNOT_RUN,

@@ -10,7 +10,7 @@ pub(crate) use edit::{Cell, Edit, Field};
 pub(crate) use keys::Key;
 
 use crate::{analysis::Analysis, link, templates};
-use etcd_text::Localized;
+use bilingual::Localized;
 use keys::Typing;
 use puzzle::exercise::{Answers, Exercise, ExerciseLink, LinkError};
 use puzzle::parse::{Cause, Fault, Note, ParseError, Remark, parse_picture};

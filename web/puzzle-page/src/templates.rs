@@ -1,6 +1,6 @@
 //! The text of the page in English and Chinese. `puzzle::report` has the solver's sentences.
 
-etcd_text::templates! {
+bilingual::templates! {
     pub(crate) const TITLE = { en: "Edit logs", zh: "编辑日志" };
     pub(crate) const PUZZLE = { en: "Raft log puzzle", zh: "Raft 日志题" };
     pub(crate) const LOGS = { en: "Logs", zh: "日志" };

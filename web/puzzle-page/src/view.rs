@@ -9,7 +9,7 @@ use crate::browser::tag;
 use crate::page::{Message, Page, Panel};
 use crate::state::{Action, Attempt, Notice, State};
 use crate::templates as text;
-use etcd_text::{Args, Language, Localized};
+use bilingual::{Args, Language, Localized};
 use puzzle::report;
 use web_sys::HtmlTextAreaElement;
 use yew::html::Scope;

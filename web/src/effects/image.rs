@@ -7,9 +7,9 @@ mod slide;
 pub(crate) use slide::slide;
 
 use super::lessons::{fetch_bytes, fetch_text};
+use bilingual::html::escape;
 use cluster::observe::escape_control_chars;
 use diagram::Font;
-use etcd_text::html::escape;
 use js_sys::Promise;
 use model::tenths::Tenths;
 use wasm_bindgen::JsCast;

@@ -1,7 +1,7 @@
 //! Loads and saves the user's preferences in `localStorage`.
 use super::storage::WebStorage;
 use super::window;
-use etcd_text::preferences::KEY;
+use bilingual::preferences::KEY;
 use model::i18n::Locale;
 use model::store::base::prefs::{Depth, Prefs};
 use model::store::storage::Storage;

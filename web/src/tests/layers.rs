@@ -91,7 +91,7 @@ fn a_violation_is_found_however_it_is_written() {
         "use cluster::Cluster;",
         "use {std::rc::Rc, timeline as run};",
         "fn draw(run: &::timeline::Timeline) {}",
-        "html! { <p>{ etcd_text::describe(entry) }</p> }",
+        "html! { <p>{ bilingual::describe(entry) }</p> }",
         "use model::store::Store;",
         "use model::{action::Action, store::{prefs::Tab, run::RunState}};",
         "use model::store;",

@@ -4,7 +4,7 @@
 use std::fmt::Write;
 
 use anyhow::Result;
-use etcd_text::html::escape;
+use bilingual::html::escape;
 
 use super::links::last_segment;
 use super::render::Body;

@@ -1,7 +1,7 @@
 //! What surrounds the content of a page: its header, the list of pages, and on the front page the
 //! list of all sections.
 
-use etcd_text::html::escape;
+use bilingual::html::escape;
 use site_sources::CSP;
 
 use super::links::{file_name, original, translation};

@@ -1,7 +1,7 @@
 //! Renders one Markdown page.
 
 use anyhow::{Result, bail};
-use etcd_text::html::escape;
+use bilingual::html::escape;
 use pulldown_cmark::{CowStr, Event, Options, Parser, Tag, TagEnd, html};
 use site_sources::anchors::anchor;
 

@@ -1,7 +1,7 @@
 //! The markup of tables. On a phone, the style sheet shows each row as a block whose cells have the
 //! headings of their columns. That removes a table's implicit roles, so they are explicit.
 
-use etcd_text::html::escape;
+use bilingual::html::escape;
 use pulldown_cmark::{Alignment, Event, Tag, TagEnd};
 
 use super::render::text_of;

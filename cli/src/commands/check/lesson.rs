@@ -5,8 +5,8 @@ use crate::files::{self, PathError};
 use crate::initial_logs;
 use crate::script::{counted, format_lines, unchecked_warning};
 use course::lesson::{self, Kind, Report};
+use narration::i18n::Locale;
 use std::path::Path;
-use story::i18n::Locale;
 
 /// Returns whether `script` belongs to a lesson or a challenge, judging by its file name. Returns
 /// `None` for any other script.

@@ -1,6 +1,6 @@
 //! The text that `raftglass logs` prints around the findings.
 
-etcd_text::templates! {
+bilingual::templates! {
     /// A leadership that lasts until the logs end.
     pub(super) const CURRENT_LEADER = {
         en: "{from}  {leader} is the leader in term {term} until the logs end",

@@ -1,7 +1,7 @@
 //! Formats the analysis of etcd logs as text: the leaders, then the findings by severity.
 use super::templates;
+use bilingual::{Args, Language, Localized};
 use etcd_logs::{Analysis, Certainty, Finding, Leadership, Member, Note, ReadProgress, Time};
-use etcd_text::{Args, Language, Localized};
 
 /// Returns the report, or an empty string if the logs contain nothing to report.
 pub(crate) fn format(

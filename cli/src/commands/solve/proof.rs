@@ -1,13 +1,13 @@
 //! Selects the run that `raftglass solve` prints as a script, or says why there is no such run.
 use crate::error::CliError;
+use bilingual::Args as Values;
 use clap::Args;
-use etcd_text::Args as Values;
 use puzzle::report::{self, Language};
 use puzzle::{
     EntryFate, EntryOutlook, Index, Picture, PictureSolution, Puzzle, Reachability, Term, proof,
 };
 
-etcd_text::templates! {
+bilingual::templates! {
     const CANNOT_WIN = {
         en: "{node} cannot win the next election: it gets at most {votes} of the {majority} votes \
              that it needs",

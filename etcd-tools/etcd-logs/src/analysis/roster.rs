@@ -4,7 +4,7 @@ use super::model::Member;
 use crate::collector::{Author, Block, Collector, Record};
 use crate::event::EventKind;
 use crate::message::Timers;
-use etcd_text::escape_controls;
+use bilingual::escape_controls;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The members, with the lookups that resolve a record's author.

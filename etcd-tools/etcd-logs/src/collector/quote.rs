@@ -3,7 +3,7 @@ use super::Collector;
 use crate::envelope::{CUT_MARK, Context};
 use crate::event::{EventKind, LineLocation};
 use crate::message::{Message, Parsed, extract_quote, identifies_etcd};
-use etcd_text::escape_controls;
+use bilingual::escape_controls;
 
 /// The maximum number of quotes to keep, which bounds memory use.
 const MAX_QUOTES: usize = 10_000;

@@ -1,5 +1,5 @@
 //! The kinds of lines that people paste, and what each kind means.
-use etcd_text::Localized;
+use bilingual::Localized;
 
 /// A kind of line, which is recognized by any of its phrases.
 pub(super) struct Topic {
@@ -129,7 +129,7 @@ pub(super) const TOPICS: [Topic; 20] = [
     ),
 ];
 
-etcd_text::templates! {
+bilingual::templates! {
     pub(super) const NOTE = { en: "[{line}: ]{text}", zh: "[{line}：]{text}" };
     pub(super) const NOTHING_RECOGNIZED = {
         en: "These lines are in etcd’s log format, but none of them was recognized as an election \

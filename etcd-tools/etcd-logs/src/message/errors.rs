@@ -1,7 +1,7 @@
 //! Classifies and quotes the error text in messages.
 use super::types::{Fields, Message};
 use crate::event::{ConnectionError, Failure};
-use etcd_text::escape_controls;
+use bilingual::escape_controls;
 use memchr::memmem;
 
 /// A longer value in braces is elided from a quote.

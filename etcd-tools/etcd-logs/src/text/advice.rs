@@ -4,7 +4,7 @@ use crate::analysis::Analysis;
 use crate::event::EventKind;
 use crate::finding::{Certainty, Finding, FindingKind};
 use crate::placeholder::Placeholder;
-use etcd_text::Localized;
+use bilingual::Localized;
 
 fn template(advice: &'static destructive_advice::Advice) -> Localized {
     Localized::from_fn(|language| (**advice).get(language).as_str())

@@ -4,9 +4,9 @@ use super::{Explanation, templates};
 use crate::analysis::{Analysis, Member};
 use crate::caveat::Caveat;
 use crate::finding::{Finding, FindingKind, Value};
-use etcd_text::{Args, Language, Localized};
+use bilingual::{Args, Language, Localized};
 
-etcd_text::templates! {
+bilingual::templates! {
     const INCONSISTENT_DATA = {
         en: "etcd also reported that the members' data differ (“{value}”), which Raftglass does not analyze. Compare the members with `etcdctl endpoint hashkv --cluster` before you rely on any of them.",
         zh: "etcd 还报告了成员之间的数据不一致（“{value}”），Raftglass 不分析这类问题。在依赖任何成员的数据之前，先用 `etcdctl endpoint hashkv --cluster` 比较各成员。",

@@ -5,7 +5,7 @@ use super::templates::{self, finding_templates};
 use crate::analysis::Analysis;
 use crate::finding::{Certainty, Finding, Value};
 use crate::placeholder::Placeholder;
-use etcd_text::{Args, Language};
+use bilingual::{Args, Language};
 
 /// A finding as text. Member names are enclosed in `**`, and commands in backticks.
 #[derive(Clone, Debug, PartialEq, Eq)]

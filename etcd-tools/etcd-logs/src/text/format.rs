@@ -2,7 +2,7 @@
 use super::templates;
 use crate::analysis::Member;
 use crate::finding::Value;
-use etcd_text::{Args, Language};
+use bilingual::{Args, Language};
 
 /// Formats a duration, given in microseconds, with a unit that suits its size.
 pub fn duration(micros: i64, language: Language) -> String {

@@ -4,8 +4,8 @@ use crate::analysis::Analysis;
 use crate::event::EventKind;
 use crate::finding::{Finding, FindingKind, Gap};
 use crate::placeholder::Placeholder;
-use etcd_text::procedure::{CONNECT, START_ADDED_MEMBER, paragraph};
-use etcd_text::{Args, Language, Localized};
+use bilingual::procedure::{CONNECT, START_ADDED_MEMBER, paragraph};
+use bilingual::{Args, Language, Localized};
 
 /// A started member normally has a leader within this many election timeouts.
 const STARTUP_TIMEOUTS: i64 = 10;

@@ -4,7 +4,7 @@ use super::templates;
 use crate::analysis::Analysis;
 use crate::finding::{Finding, FindingKind, Gap};
 use crate::placeholder::Placeholder;
-use etcd_text::{Args, Language, Localized};
+use bilingual::{Args, Language, Localized};
 
 /// The total length of the outages in microseconds, as far as the logs show it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,4 +1,4 @@
-//! The English and Chinese templates, in the syntax of [`etcd_text`].
+//! The English and Chinese templates, in the syntax of [`bilingual`].
 //!
 //! Member names are enclosed in `**`, and commands in backticks.
 pub(super) mod destructive_advice;
@@ -9,7 +9,7 @@ mod unpack;
 
 pub(super) use findings::finding_templates;
 
-etcd_text::templates! {
+bilingual::templates! {
     // Values. Chinese puts a space after a Latin name, but not after a Chinese word.
     pub(super) const NAMED_SUBJECT = {
         en: "**{member}**",

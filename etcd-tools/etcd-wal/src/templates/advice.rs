@@ -4,17 +4,17 @@ use crate::advice::{Advice, Quorum, quorum_size};
 use crate::cluster::Cluster;
 use crate::member::Member;
 use crate::writes::Writes;
-use etcd_text::procedure::{
+use bilingual::procedure::{
     self, BACK_UP_DIRECTORIES, CHECK_AND_BACK_UP, CHOOSE_FILE, CONNECT, FORCE_NEW_CLUSTER,
     Procedure, REPLACE_MEMBERS, RESTORE, SNAPSHOT_AFTER_FORCE, START_ADDED_MEMBER,
 };
-use etcd_text::{Args, Localized};
+use bilingual::{Args, Localized};
 use raft_core::NodeId;
 
 /// The largest number of writes that a warning lists. It says where to find the others.
 const MAX_LISTED_WRITES: usize = 1000;
 
-etcd_text::templates! {
+bilingual::templates! {
     const CHOOSE_ONE_HISTORY = {
         en: "Do not start these members together. First back up the data directory of every member. Then choose one history, normally the one that clients use now, and run only the members that have it.",
         zh: "不要同时启动这些成员。先备份每个成员的数据目录，再选定一份历史（通常是客户端正在使用的那份），只运行拥有这份历史的成员。",

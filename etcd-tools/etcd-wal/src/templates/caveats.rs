@@ -2,9 +2,9 @@
 use super::{Text, members_args};
 use crate::caveat::Caveat;
 use crate::cluster::Cluster;
-use etcd_text::Args;
+use bilingual::Args;
 
-etcd_text::templates! {
+bilingual::templates! {
     const FORCED = {
         en: "{member}’s log shows a start with --force-new-cluster at index {index}.",
         zh: "{member} 的日志表明，在索引 {index} 处曾用 --force-new-cluster 启动。",

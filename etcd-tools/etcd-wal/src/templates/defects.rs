@@ -1,10 +1,10 @@
 //! The reasons why a WAL cannot be read beyond some position.
 use super::Text;
 use crate::defect::Defect;
-use etcd_text::Args;
+use bilingual::Args;
 use std::fmt;
 
-etcd_text::templates! {
+bilingual::templates! {
     const NOT_A_RECORD = { en: "this is not a WAL record", zh: "这不是 WAL 记录" };
     const INVALID_RECORD_DATA = { en: "the record cannot be read", zh: "记录无法解析" };
     const UNKNOWN_RECORD_TYPE = {

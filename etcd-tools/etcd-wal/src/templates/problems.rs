@@ -2,11 +2,11 @@
 use super::Text;
 use crate::defect::{Defect, InputError, SkipReason, SkippedFile};
 use crate::member::{Corruption, Member};
+use bilingual::{Args, Language};
 use etcd_archive::Error;
-use etcd_text::{Args, Language};
 use std::fmt;
 
-etcd_text::templates! {
+bilingual::templates! {
     const CORRUPT_WAL = {
         en: "The WAL of {member} is damaged ({position}). Only the entries before the damage are shown.",
         zh: "{member} 的 WAL 已损坏（{position}）。这里只显示损坏位置之前的条目。",

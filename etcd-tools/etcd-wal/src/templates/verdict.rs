@@ -3,9 +3,9 @@ use super::{Text, and_list, append_sentence, members_args, names, or_list, with_
 use crate::advice::UncommittedTail;
 use crate::member::Member;
 use crate::verdict::{Difference, Group, Verdict};
-use etcd_text::Args;
+use bilingual::Args;
 
-etcd_text::templates! {
+bilingual::templates! {
     const SINGLE_MEMBER = {
         en: "{member}’s log ends at index {last}, and its commit index is {commit}.",
         zh: "{member} 的日志止于索引 {last}，提交索引为 {commit}。",

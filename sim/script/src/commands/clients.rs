@@ -6,7 +6,7 @@ use crate::spec::{ArgSyntax, ArgType, CommandSpec};
 use crate::value::Value;
 use crate::{keywords, lex};
 use cluster::input::{Input, NodeInput, PROPOSAL_LIMIT, ReadMode, Request};
-use datadriven::Expected;
+use etcd_scripts::Expected;
 use raft_core::ConfChangeV2;
 
 const READ_MODES: ArgType = ArgType::Keyword(&["index", "lease", "local"]);

@@ -7,7 +7,7 @@ use crate::spec::{ArgSpec, ArgType, CommandSpec};
 use cluster::input::{Input, LinkSettings, Setting};
 use cluster::rule;
 use cluster::{ClusterConfig, ClusterError, HostKind, MAX_NODES, SimulatorVersion};
-use datadriven::Expected;
+use etcd_scripts::Expected;
 use raft_core::{ConfigError, NodeId};
 
 /// The keywords for `ProbeStrategy`, in the order of its variants.

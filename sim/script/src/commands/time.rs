@@ -9,7 +9,7 @@ use crate::spec::{ArgSyntax, ArgType, CommandSpec};
 use crate::statement::Statement;
 use crate::value::Value;
 use cluster::input::Input;
-use datadriven::Expected;
+use etcd_scripts::Expected;
 use std::collections::BTreeSet;
 
 /// The default timeout of `run until`, in milliseconds of virtual time.

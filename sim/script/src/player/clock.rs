@@ -4,8 +4,8 @@ use crate::predicate::Predicate;
 use crate::run::Expectation;
 use cluster::input::Input;
 use cluster::units;
-use datadriven::Reason;
-use datadriven::ScriptError;
+use etcd_scripts::Reason;
+use etcd_scripts::ScriptError;
 
 impl Player {
     /// Runs every step that is due within the next `ms` of virtual time. The clock then shows the

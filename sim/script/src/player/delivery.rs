@@ -5,7 +5,7 @@ use cluster::Cluster;
 use cluster::event::{Event, NodeEvent};
 use cluster::input::{Input, MessageInput, NodeInput};
 use cluster::view::{HostStage, HostThread};
-use datadriven::ScriptError;
+use etcd_scripts::ScriptError;
 use raft_core::NodeId;
 
 impl Player {

@@ -5,7 +5,7 @@ use crate::file::{Parser, Step};
 use crate::run::Run;
 use crate::{OpenOptions, is_scenario};
 use cluster::input::Input;
-use datadriven::ScriptError;
+use etcd_scripts::ScriptError;
 
 /// A script that is being played. It gives the same run as [`play`](crate::play).
 pub struct Replay {

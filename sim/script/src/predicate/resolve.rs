@@ -9,7 +9,7 @@ use crate::list;
 use crate::pattern::Pattern;
 use crate::scope::{MarkRequirement, Scope};
 use cluster::invariants;
-use datadriven::Expected;
+use etcd_scripts::Expected;
 use std::sync::Arc;
 
 /// Resolves a boolean expression. A node or a list of nodes is converted to an existence test.

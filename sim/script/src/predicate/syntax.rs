@@ -2,7 +2,7 @@
 use super::{Op, Sign};
 use crate::lex::{self, ParseResult, SyntaxError, TokenStream};
 use crate::list;
-use datadriven::Expected;
+use etcd_scripts::Expected;
 use std::cmp::Ordering::{Equal, Greater, Less};
 use std::sync::Arc;
 

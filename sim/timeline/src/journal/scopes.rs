@@ -7,8 +7,8 @@ use super::{Journal, Recorder};
 use crate::step_summaries::partition_point;
 use cluster::Cluster;
 use cluster::event::{Event, LogEvent, NetworkEvent};
+use cluster::facts::Links;
 use cluster::view::{EntryView, NodeView};
-use facts::Links;
 use raft_core::{Index, MessageType, NodeId, ProgressState, StateType, Term};
 use std::sync::Arc;
 
@@ -115,7 +115,7 @@ fn next_scope(
         return None;
     }
     let nodes = cluster.node_summaries();
-    let leader = facts::leader(&nodes)?;
+    let leader = cluster::facts::leader(&nodes)?;
     let repairs =
         Repairs { cluster, nodes: &nodes, leader, reached: reached(cluster, &nodes, leader) };
     let mut checks = checks

@@ -5,7 +5,7 @@ use crate::json::MAX_NUMBER;
 use crate::merge::merged_order;
 use crate::runs::{Part, Run, assign_runs};
 use crate::{NodeAtStart, Record, RecordKind};
-use datadriven::ScriptError;
+use etcd_scripts::ScriptError;
 use raft_core::{NodeId, StateType};
 use sorting::SortWithKey;
 

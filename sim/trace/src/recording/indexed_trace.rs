@@ -11,7 +11,7 @@ use crate::runs::Run;
 use crate::{ParsedTrace, Record, RecordKind};
 use cluster::event::{Event, LabEvent, Violation};
 use cluster::invariants::{TABLE, add_new_violations};
-use datadriven::ScriptError;
+use etcd_scripts::ScriptError;
 use raft_core::ConfState;
 use sorting::SortWithKey;
 use std::ops::Range;

@@ -108,7 +108,7 @@ async fn a_linked_field_and_a_linked_line_of_source_are_visible_in_a_low_window(
 
 #[tokio::test]
 async fn the_keyboard_goes_through_the_history_and_the_tabs_stay_in_place() -> Result {
-    let script = include_str!("../../../../sim/outline/tests/history/split.raft");
+    let script = include_str!("../../../../explain/history/tests/history/split.raft");
     let app = App::open(Size::new(1366, 768), "?depth=etcd").await?;
     app.drop_files(&[("split.raft", script)]).await?;
     app.page.until("document.querySelector('.script-text')?.value").await?;

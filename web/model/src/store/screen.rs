@@ -29,9 +29,9 @@ use crate::store::study::StudyState;
 use crate::store::study::lesson::{CardCall, Lesson, Tool};
 use crate::store::study::predict::QuestionCard;
 use crate::subject::{Layer, Layers};
-use analysis::why::Answer;
-use outline::history::Conclusion;
-use story::StepReports;
+use causes::why::Answer;
+use history::Conclusion;
+use narration::StepReports;
 use view::ViewState;
 
 /// Read-only queries about what is on screen. It does not expose the underlying state.

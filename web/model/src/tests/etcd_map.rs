@@ -5,10 +5,10 @@ use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::base::prefs::Tab;
 use crate::view_model::node_tree::node_tree;
-use analysis::calls::{Channel, call_name};
-use analysis::tables;
-use inspector::catalogue::{self, PARTS};
-use inspector::fields::{self, Change, Field};
+use causes::calls::{Channel, call_name};
+use causes::tables;
+use etcd_map::catalogue::{self, PARTS};
+use etcd_map::fields::{self, Change, Field};
 use std::collections::BTreeSet;
 
 const APP_URL: &str = "http://127.0.0.1:8080/?";

@@ -3,8 +3,8 @@
 use crate::action::{Code, Time};
 use crate::store::Store;
 use crate::store::base::prefs::StopAt;
-use analysis::calls::SourceTarget;
-use inspector::fields::Value;
+use causes::calls::SourceTarget;
+use etcd_map::fields::Value;
 use raft_core::{MessageType, NodeId};
 
 /// One run with every mechanism. Each mark starts a scene.
@@ -104,13 +104,13 @@ fn mismatch(store: &Store, expected: Shown) -> Option<String> {
     let (found, text) = match expected {
         Call(text) => {
             let step = store.run.step_calls();
-            let calls = step.calls.iter().map(inspector::text::signature);
+            let calls = step.calls.iter().map(etcd_map::text::signature);
             (Vec::from_iter(calls).join("; "), text)
         }
         Field(path, text) => {
             let node = store.screen().inspected_node().expect("the cluster has nodes");
             let mut fields =
-                inspector::fields::tree(store.lab(), node, store.screen().depth()).into_iter();
+                etcd_map::fields::tree(store.lab(), node, store.screen().depth()).into_iter();
             let value = match fields.find(|field| field.path == path).map(|it| it.value) {
                 Some(Value::Code(code)) => code,
                 Some(Value::Status(status)) => format!("{status:?}"),

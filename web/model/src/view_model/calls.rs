@@ -10,11 +10,9 @@ use super::{Scene, labels};
 use crate::action::{Action, Code, Table};
 use crate::i18n::{Key, args, keys};
 use crate::store::run::playback::Playback;
-use analysis::calls::{
-    Calls, Channel, Cursor, SourceTarget, StepCalls, call_name, is_host_function,
-};
-use analysis::origin::{Item, completed_stage};
-use analysis::{function, tables};
+use causes::calls::{Calls, Channel, Cursor, SourceTarget, StepCalls, call_name, is_host_function};
+use causes::origin::{Item, completed_stage};
+use causes::{function, tables};
 use raft_core::NONE;
 use raft_core::calls::{Call, Value};
 use values::value_text;

@@ -24,7 +24,7 @@ use crate::store::base::prefs::Tab;
 use crate::store::screen::sizes::Size;
 use diagram::Font;
 use drawing::{Band, LINE};
-use outline::history::measurements::{Figures, Measurements, Period, duration_text};
+use history::measurements::{Figures, Measurements, Period, duration_text};
 use std::rc::Rc;
 
 /// The number of faults, from the latest back, that the list of periods offers.

@@ -1,9 +1,9 @@
 //! The safety properties of the paper's Figure 3, which are checked after every input.
 use crate::view_model::Scene;
 use crate::view_model::requests::unchecked_note;
-use ::story::invariant_key;
+use ::history::History;
+use ::narration::invariant_key;
 use cluster::event::Violation;
-use outline::history::History;
 use timeline::lab::Lab;
 
 /// The results of the invariant checks.

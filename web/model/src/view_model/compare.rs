@@ -10,7 +10,7 @@ use crate::i18n::{Locale, args, keys};
 use crate::store::screen::Screen;
 use crate::view_model::Scene;
 use crate::view_model::menu::branch_name;
-use ::story::narration;
+use ::narration::events;
 use cluster::view::NodeView;
 use mini_log::{IndexWindow, MiniLogVm};
 use strategies::StrategiesVm;
@@ -101,7 +101,7 @@ fn compare_with_branch(scene: Scene, branch: &Timeline) -> BranchVm {
     }
     let first = diff::first_difference(&scene.run.timeline, branch);
     let sentence = |events: &[cluster::event::Event]| {
-        let sentence = narration::describe_events(locale, events).into_iter().next();
+        let sentence = events::describe_events(locale, events).into_iter().next();
         sentence.map_or_else(|| "–".to_owned(), |sentence| sentence.text)
     };
     let divergence = match &first {

@@ -5,7 +5,7 @@ use super::message;
 use crate::i18n::{args, keys};
 use crate::store::base::prefs::Depth;
 use crate::view_model::Scene;
-use ::story::narration::{DETAIL_THRESHOLD, describe_events_in_order, main_event};
+use narration::events::{DETAIL_THRESHOLD, describe_events_in_order, main_event};
 
 /// An event with at most this weight is listed only if it is the main event of its step.
 const MAX_TRIVIAL_WEIGHT: u8 = 5;

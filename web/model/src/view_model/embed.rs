@@ -4,7 +4,7 @@ mod tests;
 
 use super::narration::NarrationVm;
 use crate::store::Store;
-use ::story::rich_text::{RichText, Segment};
+use narration::rich_text::{RichText, Segment};
 
 /// The row under the diagram.
 #[derive(Clone, Debug, PartialEq)]

@@ -14,11 +14,11 @@ use crate::i18n::{args, keys};
 use crate::store::base::prefs::Tab;
 use diagram::palette::Palette;
 use diagram::style::{Hue, Tone, hue};
-use outline::history::periods::{BadPeriod, PeriodText};
-use outline::history::{History, Row, RowKind};
+use history::periods::{BadPeriod, PeriodText};
+use history::{History, Row, RowKind};
+use sentences::speaker::Speaker;
 use std::ops::Range;
 use std::rc::Rc;
-use wording::speaker::Speaker;
 
 /// The tab lists three pages of this many items: that of the current step, and its neighbours.
 const PAGE: usize = 20;

@@ -9,10 +9,10 @@ use crate::store::run::playback::Playback;
 use crate::store::run::selection::Selection;
 use crate::store::screen::Screen;
 use crate::view_model::Scene;
-use analysis::calls::{AtCall, Calls, FunctionText, is_method_of_progress};
-use analysis::why::{Variable, Watch};
+use causes::calls::{AtCall, Calls, FunctionText, is_method_of_progress};
+use causes::why::{Variable, Watch};
 use diagram::inspected::{Inspected, Target};
-use inspector::fields;
+use etcd_map::fields;
 use raft_core::calls::{Call, Value};
 use raft_core::{EntryId, Index, Message, NONE, NodeId};
 

@@ -2,12 +2,12 @@
 use crate::action::Action;
 use crate::i18n::Locale;
 use crate::i18n::role_key;
-pub use ::story::format::{
-    Depth, Field, entries, event_text, node, nodes, progress_state, range, time,
-};
 use cluster::view::NodeView;
 pub(crate) use diagram::labels::{
     index_list, message_label, message_name, spoken_message_label, votes,
+};
+pub use narration::format::{
+    Depth, Field, entries, event_text, node, nodes, progress_state, range, time,
 };
 
 /// An option in a drop-down list or a segmented control.

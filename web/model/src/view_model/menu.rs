@@ -73,7 +73,7 @@ pub(super) fn view_choices(scene: Scene) -> Vec<Choice> {
 /// Returns a choice for each probe strategy. `choose` creates the action that selects one.
 pub(crate) fn probe_choices(scene: Scene, choose: fn(ProbeStrategy) -> Action) -> Vec<Choice> {
     let choice = |probe| Choice {
-        label: scene.text(::story::probe_strategy_key(probe)),
+        label: scene.text(narration::probe_strategy_key(probe)),
         selected: probe == scene.lab().probe(),
         action: choose(probe),
     };

@@ -17,11 +17,11 @@ use super::node::ActionVm;
 use super::route::{self, RouteVm};
 use crate::action::Action;
 use crate::i18n::{Key, args, keys};
-use ::story::narration::message_fields;
-use ::story::rich_text::RichText;
 use cluster::event::{Event, NetworkEvent};
 use cluster::input::{Input, MessageInput};
 use cluster::view::MessageView;
+use narration::events::message_fields;
+use narration::rich_text::RichText;
 use raft_core::MessageType;
 
 /// Maximum number of messages in the list.
@@ -232,7 +232,7 @@ fn inspector(
 fn outcome(scene: Scene) -> Option<RichText> {
     let is_told = scene.run.explain_step(scene.depth).notable_headline().is_some();
     let detail =
-        (!is_told).then(|| ::story::explain_in_detail(&scene.run.timeline, scene.depth))?;
+        (!is_told).then(|| narration::explain_in_detail(&scene.run.timeline, scene.depth))?;
     detail.is_event.then(|| detail.render_report(scene.locale))
 }
 

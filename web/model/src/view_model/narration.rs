@@ -1,5 +1,5 @@
 //! The narration column: a headline for the last step, an explanation, and a suggestion for what to
-//! try next. The `story` crate chooses the sentences.
+//! try next. The `narration` crate chooses the sentences.
 
 mod incident;
 mod telling;
@@ -14,12 +14,12 @@ use crate::store::run::player;
 use crate::store::run::selection::Selection;
 use crate::store::screen::Screen;
 use crate::view_model::Scene;
-use ::story::rich_text::{RichText, Segment, plain};
-use ::story::{StepReports, Suggestion};
 use cluster::event::{Event, MachineEvent, NetworkEvent};
 use cluster::input::Input;
 use cluster::input::MessageInput::Deliver;
-use outline::history::Conclusion;
+use history::Conclusion;
+use narration::rich_text::{RichText, Segment, plain};
+use narration::{StepReports, Suggestion};
 use raft_core::{NodeId, ProgressState};
 use telling::Telling;
 
@@ -105,10 +105,10 @@ pub fn narration(
     let is_past = narrated_position != scene.position();
     let is_untold = description.notable_headline().is_none() && !is_past;
     if !holds_back && is_untold && delivers_chosen(scene, selection) {
-        description = ::story::explain_in_detail(&scene.run.timeline, scene.depth);
+        description = narration::explain_in_detail(&scene.run.timeline, scene.depth);
     }
     if holds_back && announces_commit(description.headline) {
-        description = ::story::describe_step(scene.lab(), &[], scene.depth);
+        description = narration::describe_step(scene.lab(), &[], scene.depth);
     }
     // These reasons would reveal Predict's answers. Those for sending a message say what its
     // receiver will do, and the rule that a leader commits only entries of its own term says what
@@ -371,11 +371,11 @@ fn suggestion(
         next.clear();
     }
     if let Some(note) = selection_note(scene, selection, description, &next) {
-        next.extend([::story::rich_text::space(locale), Segment::Plain(note)]);
+        next.extend([narration::rich_text::space(locale), Segment::Plain(note)]);
     }
     if description.suggests_step() && playback.is_paused_after_input(scene.run) {
         next.extend([
-            ::story::rich_text::space(locale),
+            narration::rich_text::space(locale),
             Segment::Plain(scene.text(keys::STORY_PAUSED)),
         ]);
     }

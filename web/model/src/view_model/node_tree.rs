@@ -10,7 +10,7 @@ use crate::store::run::selection::Selection;
 use crate::store::screen::Screen;
 use crate::store::screen::view::ViewState;
 use crate::view_model::Scene;
-use analysis::why::{Variable, Watch};
+use causes::why::{Variable, Watch};
 pub use field_row::{FieldRowVm, field_row};
 pub use stages::{StageButtonVm, StageVm};
 
@@ -19,9 +19,9 @@ use super::labels::{self, Choice};
 use crate::action::{Select, Table};
 use crate::i18n::keys;
 use crate::store::base::prefs::Depth;
-use analysis::tables;
+use causes::tables;
 use cluster::view::NodeView;
-use inspector::fields::{self, Change, Field, Kind, Status, Target, Value};
+use etcd_map::fields::{self, Change, Field, Kind, Status, Target, Value};
 
 /// The content of the Node tab.
 #[derive(Clone, Debug, PartialEq)]

@@ -8,7 +8,7 @@ use crate::mode::Tabs;
 use crate::store::base::prefs::Depth;
 use crate::store::run::selection::Selection;
 use crate::view_model::Scene;
-use ::story::running_nodes_by_term;
+use ::narration::running_nodes_by_term;
 use cluster::view::{NodeView, ProgressView};
 use raft_core::{NodeId, ProgressState, StateType};
 use states::{StateDiagramVm, state_diagram};
@@ -119,7 +119,7 @@ fn panel(scene: Scene, selection: &Selection, node: &NodeView) -> ProgressVm {
         diagram,
         rejections: followers(node).map(|row| row.rejections).sum(),
         rows: rows.collect(),
-        strategy: scene.text(::story::probe_strategy_key(probe)),
+        strategy: scene.text(::narration::probe_strategy_key(probe)),
     }
 }
 

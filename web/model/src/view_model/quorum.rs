@@ -4,7 +4,7 @@ use super::labels;
 use crate::i18n::{Locale, args, keys};
 use crate::store::base::prefs::Depth;
 use crate::view_model::Scene;
-use ::story::running_nodes_by_term;
+use ::narration::running_nodes_by_term;
 use cluster::view::NodeView;
 use diagram::context::DiagramContext;
 use raft_core::{ConfState, Index, NodeId, StateType};

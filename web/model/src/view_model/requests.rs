@@ -12,8 +12,8 @@ use cluster::input::ReadMode;
 use cluster::kv::Reply;
 use cluster::observe::escape_control_chars;
 use cluster::view::{RequestOutcome, RequestView};
+use sentences::arg::isolate;
 use sorting::SortWithKey;
-use wording::arg::isolate;
 
 /// Maximum number of requests in the list.
 const MAX_LISTED: usize = 12;
@@ -162,7 +162,7 @@ fn row(scene: Scene, request: &RequestView) -> RequestVm {
     if request.attempts > 1 {
         timing.push(scene.fill(keys::REQUESTS_ATTEMPTS, args![count = request.attempts]));
     }
-    let name = story::narration::request_text(scene.locale, &request.request.to_string());
+    let name = ::narration::events::request_text(scene.locale, &request.request.to_string());
     RequestVm {
         id: request.id.0,
         text: format!("{name} · {}", labels::node(request.node)),
@@ -182,7 +182,7 @@ pub(super) fn status_and_outcome(scene: Scene, request: &RequestView) -> (Status
         Some(RequestOutcome::Answered { reply, index, stale }) => {
             let reply = isolate(match reply {
                 Reply::Value(Some(_)) => reply.to_string(),
-                _ => story::narration::reply_text(scene.locale, reply),
+                _ => ::narration::events::reply_text(scene.locale, reply),
             });
             let Some(stale) = stale else {
                 let outcome = scene.fill(keys::REQUESTS_ANSWERED, args![reply, index]);

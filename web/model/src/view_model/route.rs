@@ -4,7 +4,7 @@
 use super::Scene;
 use crate::action::{Action, Why};
 use crate::i18n::keys;
-use analysis::route::{Place, Route, Stop};
+use causes::route::{Place, Route, Stop};
 
 /// The places that a message has passed and has yet to pass, in order.
 pub type RouteVm = Vec<StopVm>;

@@ -8,11 +8,11 @@ use crate::store::base::options::example_options;
 use crate::store::base::prefs::Depth;
 use crate::store::run::selection::SourceView;
 use crate::store::screen::Screen;
-use analysis::calls::{SourceTarget, is_host_function};
-use analysis::examples;
-use analysis::search::{Hit, Kind, Name, Relation, Search, Tally};
-use analysis::tables;
-use inspector::fields;
+use causes::calls::{SourceTarget, is_host_function};
+use causes::examples;
+use causes::search::{Hit, Kind, Name, Relation, Search, Tally};
+use causes::tables;
+use etcd_map::fields;
 use sorting::SortWithKey;
 
 /// The search field, with its results while it is open.

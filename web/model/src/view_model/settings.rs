@@ -121,7 +121,7 @@ fn rule_row(scene: Scene, view: &ViewState, rule: Rule, on: bool) -> SettingRowV
         name,
         scope: Scope::Cluster,
         label: name.to_owned(),
-        help: ::story::rule_key(rule).map_or_else(String::new, |key| scene.text(key)),
+        help: ::narration::rule_key(rule).map_or_else(String::new, |key| scene.text(key)),
         control: Control::Switch {
             on,
             action: Action::from(Input::Set(Setting::Rule { rule, on: !on })),
@@ -141,7 +141,7 @@ mod tests {
     use super::*;
     use crate::i18n::Locale;
     use crate::store::Store;
-    use ::story::setting_text;
+    use ::narration::setting_text;
 
     fn rows(store: &Store) -> Vec<SettingRowVm> {
         let groups = settings(store.scene(), &store.view);

@@ -276,9 +276,9 @@ mod tests {
     use crate::action::{Client, Direction, Study, Time};
     use crate::store::base::prefs::Theme;
     use crate::store::fixture::lesson_files;
+    use bilingual::html;
     use cluster::input::{Input, NetworkInput, NodeInput};
     use course::link::Link;
-    use etcd_text::html;
 
     fn store() -> Store {
         let mut store = Store::fresh();

@@ -22,10 +22,10 @@ use crate::action::{Action, Code};
 use crate::i18n::{args, keys};
 use crate::store::run::playback::Playback;
 use crate::store::run::selection::SourceView;
-use analysis::calls::{
+use causes::calls::{
     Channel, Cursor, FunctionText, SourceTarget, StepCalls, call_name, is_host_function, port_of,
 };
-use inspector::catalogue::{self, GoFunction};
+use etcd_map::catalogue::{self, GoFunction};
 use lines::Listing;
 
 /// A collapsible range of lines ends once it is this long, so that the pane can collapse only a

@@ -189,7 +189,7 @@ fn upcoming(scene: Scene, study: &StudyState) -> Vec<(String, String)> {
         && let Some(stop) = scene.run.with_outline(depth, |stops| stops.after(ahead.position()))
     {
         while ahead.position() < stop.position && ahead.step() {}
-        let step = story::describe_step(ahead.lab(), ahead.events(), depth);
+        let step = ::narration::describe_step(ahead.lab(), ahead.events(), depth);
         events.push((time(stop.at_ms), stop.tell(&ahead, depth, step).headline_text(locale)));
     }
     events

@@ -8,7 +8,7 @@ use crate::store::base::prefs::{Depth, Tab};
 use crate::store::base::tabs::TabChoices;
 use crate::store::screen::Screen;
 use crate::view_model::Scene;
-use ::story::running_nodes_by_term;
+use ::narration::running_nodes_by_term;
 use ::trace::recording::Liveness;
 use cluster::view::{NodeView, RequestOutcome, RequestView};
 use diagram::style::Tone;

@@ -12,19 +12,19 @@ use crate::action::{Action, Direction, Why};
 use crate::i18n::{args, keys};
 use crate::store::base::prefs::Depth;
 use crate::store::inspector::follow::selected_entry;
-use analysis::calls::{FunctionText, call_name, is_host_function};
-use analysis::why::{Answer, Assignment, Ending, Reading, Relevance, Row};
+use causes::calls::{FunctionText, call_name, is_host_function};
+use causes::why::{Answer, Assignment, Ending, Reading, Relevance, Row};
 use cluster::event::{Event, NodeEvent};
 use cluster::view::MessageView;
 use diagram::MessageStyle;
 use diagram::style::{Hue, hue};
 use diagram::transit::MessageState;
+use narration::Report;
+use narration::rich_text::plain;
+use narration::why::Waiting;
 use raft_core::StateType;
-use story::Report;
-use story::rich_text::plain;
-use story::why::Waiting;
 
-pub use analysis::why::{Variable, Watch};
+pub use causes::why::{Variable, Watch};
 
 /// The maximum length of a message's label, so that it fits on one line. Fields are omitted until
 /// the label is short enough.
@@ -178,7 +178,7 @@ pub fn why(scene: Scene, answer: &Answer) -> WhyVm {
 }
 
 fn endings(scene: Scene, waiting: &Waiting) -> Vec<String> {
-    let text = |it: &story::why::Ending| {
+    let text = |it: &narration::why::Ending| {
         let step = scene.fill(keys::STORY_AT_STEP, args![position = it.position]);
         step + &plain(&it.report.render_report(scene.locale))
     };
@@ -262,7 +262,7 @@ fn time(scene: Scene, row: &Row) -> String {
 /// Returns a row's sentence. The reason follows if the row set the value or is selected.
 fn text(scene: Scene, answer: &Answer, at: usize) -> Option<ReasonVm> {
     let (row, Watch { node, variable }) = (&answer.rows[at], answer.watch);
-    let step = story::why::Step {
+    let step = narration::why::Step {
         before: &row.before,
         after: &row.lab,
         events: &row.step.events,

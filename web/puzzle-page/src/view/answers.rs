@@ -5,7 +5,7 @@ use crate::analysis::Analysis;
 use crate::link::Proof;
 use crate::page::Message;
 use crate::templates as text;
-use etcd_text::{Args, Localized};
+use bilingual::{Args, Localized};
 use puzzle::{EntryFate, EntryOutlook, History, Reachability, Tally, Vote, report};
 use yew::{Html, html};
 

@@ -5,7 +5,7 @@ use crate::browser;
 use crate::page::Message;
 use crate::state::{Action, Cell, Edit, Key};
 use crate::templates as text;
-use etcd_text::Args;
+use bilingual::Args;
 use puzzle::{EntryFate, Index, MAX_ENTRIES, report};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, InputEvent, KeyboardEvent, TargetCast, classes, html};

@@ -4,7 +4,7 @@ use super::View;
 use crate::page::Message;
 use crate::state::{Action, Answer, Attempt, Cell};
 use crate::templates as text;
-use etcd_text::{Args, Localized};
+use bilingual::{Args, Localized};
 use puzzle::exercise::Level;
 use puzzle::{EntryFate, report};
 use yew::{Html, html};

@@ -1,7 +1,7 @@
 //! Combines the diagrams on the stage with their caption into a picture for a slide.
 use super::{Frame, SvgImage, computed_style, copy_diagram, find_all, find_diagrams};
+use bilingual::html::escape;
 use diagram::Point;
-use etcd_text::html::escape;
 use model::store::screen::sizes::Size;
 use model::tenths::Tenths;
 use model::view_model::share::slides::{

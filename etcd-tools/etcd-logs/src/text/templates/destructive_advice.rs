@@ -1,7 +1,7 @@
 //! The advice that can lose data. Each text states its precondition, and continues with shared
 //! procedures that start with a backup.
-use etcd_text::Localized;
-use etcd_text::procedure::{
+use bilingual::Localized;
+use bilingual::procedure::{
     self, BACK_UP_DIRECTORIES, CHECK_AND_BACK_UP, CHOOSE_FILE, CONNECT, REPLACE_MEMBERS, RESTORE,
     paragraph,
 };
@@ -33,7 +33,7 @@ fn replace(reason: Localized) -> Localized<String> {
     paragraph(&[&[reason, OTHERS_HEALTHY], CONNECT, CHECK_AND_BACK_UP, REPLACE_MEMBERS])
 }
 
-etcd_text::templates! {
+bilingual::templates! {
     const DAMAGED = { en: "Replace the member.", zh: "替换该成员。" };
     const FOREIGN = {
         en: "Check `--data-dir`, and compare `--initial-cluster` with `etcdctl member list`. If both are right, check that the other members have the keys that you expect, because this member might hold the original data. If they do, replace it.",

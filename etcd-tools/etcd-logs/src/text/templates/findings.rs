@@ -12,7 +12,7 @@
 //! | `{no-witness}` | no other log shows whether the cluster had a leader |
 //! | `{no-pre-vote}` | pre-vote is off |
 use crate::finding::FindingKind;
-use etcd_text::Localized;
+use bilingual::Localized;
 
 /// The templates from which an [`Explanation`](crate::Explanation) is built.
 pub(crate) struct FindingTemplates {
@@ -31,7 +31,7 @@ pub(crate) struct FindingTemplates {
 macro_rules! finding_table {
     ($($name:ident { $($field:ident: { en: $en:literal, zh: $zh:literal, },)* })*) => {
         $(pub(super) const $name: super::FindingTemplates = super::FindingTemplates {
-            $($field: etcd_text::Localized { en: $en, zh: $zh },)*
+            $($field: bilingual::Localized { en: $en, zh: $zh },)*
         };)*
 
         #[cfg(test)]

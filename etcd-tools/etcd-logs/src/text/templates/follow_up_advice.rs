@@ -1,6 +1,6 @@
 //! The advice for a problem that is over when the logs end, and so must not be repaired again.
 
-etcd_text::templates! {
+bilingual::templates! {
     /// The cluster elected a leader after it had lost quorum.
     pub(crate) const QUORUM_RETURNED = {
         en: "This outage is over, so it needs no recovery. Find out why the members were unavailable at the same time. During maintenance, stop or add one member at a time, and wait until `etcdctl endpoint health --cluster` passes.",

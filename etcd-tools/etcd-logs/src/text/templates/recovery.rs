@@ -1,6 +1,6 @@
 //! The templates that say how an operator recovered the cluster, and how the logs end.
 
-etcd_text::templates! {
+bilingual::templates! {
     pub(crate) const RESTORED = {
         en: "The cluster was restored from a backup at {restored}, so its terms start again.",
         zh: "集群于 {restored} 从备份恢复，因此任期重新开始计数。",

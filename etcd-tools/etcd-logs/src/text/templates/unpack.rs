@@ -1,8 +1,8 @@
 //! The messages for files that cannot be read.
 use crate::unpack::Unreadable;
-use etcd_text::Language;
+use bilingual::Language;
 
-etcd_text::templates! {
+bilingual::templates! {
     const BZIP2 = {
         en: "is compressed with bzip2: decompress it with `bunzip2` first",
         zh: "是 bzip2 压缩文件：请先用 `bunzip2` 解压",

@@ -4,15 +4,15 @@ mod cases;
 mod web_app;
 
 use cases::{CASES, Case, Input};
-use outline::history::HistoryReader;
+use history::HistoryReader;
+use narration::format::Depth;
+use narration::i18n::Locale;
 use std::fs::{self, File};
 use std::hint::black_box;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 use std::time::Duration;
-use story::format::Depth;
-use story::i18n::Locale;
 use timeline::Timeline;
 
 const MAX_RATIO: f64 = 15.0;
@@ -170,9 +170,9 @@ fn narrate(mut timeline: Timeline) {
     let end = if is_script { timeline.len() } else { usize::MAX };
     timeline.seek(0);
     while timeline.position() < end && timeline.step() {
-        let step = story::describe_step(timeline.lab(), timeline.events(), Depth::Paper);
+        let step = narration::describe_step(timeline.lab(), timeline.events(), Depth::Paper);
         if step.notable_headline().is_some() {
-            for report in story::explain_step(&timeline, Depth::Paper).reports() {
+            for report in narration::explain_step(&timeline, Depth::Paper).reports() {
                 black_box(report.render_report(Locale::EN));
             }
         }

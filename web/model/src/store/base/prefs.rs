@@ -2,8 +2,8 @@
 pub use super::tabs::Tab;
 use super::tabs::TabChoices;
 use crate::i18n::Locale;
-use etcd_text::preferences::StoredPreferences;
-pub use story::format::Depth;
+use bilingual::preferences::StoredPreferences;
+pub use narration::format::Depth;
 use timeline::Stop;
 
 /// The stored word that turns large text on.

@@ -4,9 +4,9 @@ use super::Inspector;
 use crate::action::Direction;
 use crate::store::run::RunState;
 use crate::store::run::calls::Following;
-use analysis::calls::{Cursor, SourceTarget};
-use analysis::follow::{Journey, Reach, Stop, Target};
-use analysis::why::Variable;
+use causes::calls::{Cursor, SourceTarget};
+use causes::follow::{Journey, Reach, Stop, Target};
+use causes::why::Variable;
 
 /// Returns what Follow would track: the entry that is selected in a log, or else the target that is
 /// already being followed, or else the target of the current step. Returns `None` if that has no

@@ -4,7 +4,7 @@
 mod tests;
 
 use super::Inspector;
-use analysis::search::Search;
+use causes::search::Search;
 
 /// The maximum length of a query.
 const MAX_QUERY_CHARS: usize = 200;

@@ -3,9 +3,9 @@
 use super::Inspector;
 use crate::action::Direction;
 use crate::store::base::prefs::{StopAt, Tab};
-use analysis::calls::{Cursor, SourceTarget, Stride};
-use analysis::origin::{CallRef, Item, completed_stage};
-use analysis::past::Past;
+use causes::calls::{Cursor, SourceTarget, Stride};
+use causes::origin::{CallRef, Item, completed_stage};
+use causes::past::Past;
 use cluster::view::HostStage;
 use timeline::Stop;
 

@@ -6,10 +6,10 @@ mod tests;
 
 use super::Inspector;
 use crate::action::Direction;
-use analysis::calls::SourceTarget;
-use analysis::function;
-use analysis::route::{Place, Stop};
-use analysis::why::{Answer, Transition, Watch};
+use causes::calls::SourceTarget;
+use causes::function;
+use causes::route::{Place, Stop};
+use causes::why::{Answer, Transition, Watch};
 use diagram::meaning::Named;
 
 impl Inspector<'_> {

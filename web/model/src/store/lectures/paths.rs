@@ -11,7 +11,7 @@ use crate::store::study::StudyState;
 use crate::store::study::path::{PathPosition, names, next_step};
 use activity::path::{PathStep, is_script_url};
 use activity::{Coursework, ResultLink};
-use story::format::Depth;
+use narration::format::Depth;
 use timeline::{Stop, Timeline};
 
 /// A script step continues past its last command if the cluster becomes quiet within this many
@@ -25,7 +25,7 @@ pub(crate) fn settled_position(timeline: &Timeline, depth: Depth) -> Option<usiz
     ahead.seek(timeline.len());
     (0..MAX_EVENTS_UNTIL_QUIET).find_map(|_| {
         let here = ahead.position();
-        let is_quiet = story::describe_step(ahead.lab(), ahead.events(), depth).is_quiet();
+        let is_quiet = narration::describe_step(ahead.lab(), ahead.events(), depth).is_quiet();
         (is_quiet || !ahead.step_until(Stop::Event)).then_some(here)
     })
 }

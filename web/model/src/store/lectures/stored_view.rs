@@ -4,7 +4,7 @@ use crate::store::base::lines::Lines;
 use crate::store::run::selection::Selection;
 use crate::subject::{Layer, Layers, Subject};
 use activity::lecture::Mark;
-use analysis::evidence::{Kind, Query};
+use causes::evidence::{Kind, Query};
 use diagram::context::DiagramContext;
 use raft_core::NodeId;
 

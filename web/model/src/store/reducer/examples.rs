@@ -9,8 +9,8 @@ use crate::store::run::RunState;
 use crate::store::run::origin::OpenExample;
 use crate::store::run::setup::{Setup, Source};
 use crate::store::study::OpenActivity;
-use analysis::calls::{SourceTarget, call_name};
-use analysis::examples::{self, Example, ExampleRun};
+use causes::calls::{SourceTarget, call_name};
+use causes::examples::{self, Example, ExampleRun};
 use script::library::{DEFAULT_NODES, DEFAULT_SEED};
 
 impl Store {

@@ -2,7 +2,7 @@
 
 use crate::action::{Code, Select, Why};
 use crate::store::Store;
-use analysis::why::{Answer, Variable, Watch};
+use causes::why::{Answer, Variable, Watch};
 
 impl Store {
     pub(super) fn reduce_code(&mut self, code: Code) {

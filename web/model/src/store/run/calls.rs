@@ -5,9 +5,9 @@
 
 use super::RunState;
 use super::playback::Playback;
-use analysis::calls::{Cursor, SourceTarget, StepCalls, call_name};
-use analysis::follow::{Journey, Target};
-use analysis::search::Search;
+use causes::calls::{Cursor, SourceTarget, StepCalls, call_name};
+use causes::follow::{Journey, Target};
+use causes::search::Search;
 use raft_core::calls::Call;
 use script::CallSelector;
 use std::cell::{Cell, RefCell};

@@ -1,6 +1,6 @@
 //! Applies commands such as crash, isolate and restart to the cluster, and turns rejected inputs
 //! into notices.
-mod rehearsal;
+mod rehearsed;
 mod rejection;
 mod start;
 mod stopped_clock;

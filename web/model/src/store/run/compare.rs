@@ -1,16 +1,15 @@
 //! Compares the three probe strategies on the same logs, and the current run with another branch
 //! or with one setting changed.
-pub mod strategies;
 pub mod variation;
 
 use super::RunState;
 use super::selection::Selection;
 use crate::i18n::{Key, keys};
 use crate::store::base::prefs::Depth;
-use story::Matter;
-use strategies::{BackoffComparison, Search};
+use narration::Matter;
 use timeline::Timeline;
 use variation::{Change, Variation};
+use what_if::strategies::{self, BackoffComparison, Search};
 
 /// The results of comparisons. They are discarded when the run or the branch changes.
 #[derive(Default)]

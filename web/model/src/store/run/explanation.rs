@@ -1,8 +1,8 @@
 //! Caches the full explanation of the current step. Its predictions are verified by simulation,
 //! which is too slow to repeat for every redraw.
+use narration::StepReports;
+use narration::format::Depth;
 use std::cell::RefCell;
-use story::StepReports;
-use story::format::Depth;
 use timeline::Timeline;
 
 /// The explanation that was shown last, with its position and view.

@@ -2,7 +2,7 @@
 use super::RunState;
 use super::selection::Selection;
 use crate::store::base::lines::{LineWriter, Lines};
-use inspector::fields::Field;
+use etcd_map::fields::Field;
 
 /// The state of the Node tab's tree of fields. It refers to fields by path, so it carries over to
 /// other steps and nodes.

@@ -4,7 +4,7 @@ use super::RunState;
 use crate::i18n::Locale;
 use crate::store::base::prefs::Depth;
 use cluster::event::{Event, LabEvent};
-use outline::history::{Conclusion, History};
+use history::{Conclusion, History};
 use status::Status;
 use timeline::journal::Topic;
 

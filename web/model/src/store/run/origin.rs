@@ -3,7 +3,7 @@
 use super::compare::variation::Change;
 use super::opening::Opening;
 use super::setup::Setup;
-use analysis::calls::SourceTarget;
+use causes::calls::SourceTarget;
 
 #[derive(Default)]
 pub struct Origin {

@@ -1,7 +1,7 @@
 //! The route of the message that the Network tab shows.
 
 use super::RunState;
-use analysis::route::Route;
+use causes::route::Route;
 use cluster::input::MessageId;
 use std::cell::RefCell;
 

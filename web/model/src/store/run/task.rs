@@ -120,7 +120,7 @@ impl Player<'_> {
         look_ahead(timeline, CONSEQUENCE_MS, |lab, events| {
             let holds = goal.condition.holds(lab, timeline.names());
             steps += 1;
-            if holds && story::stop_headline(lab, events, self.depth).is_some() {
+            if holds && narration::stop_headline(lab, events, self.depth).is_some() {
                 last = Some(steps);
             }
             holds

@@ -8,14 +8,14 @@ use crate::store::lectures::stored_view::{TabDrawing, layer_numbers, part};
 use crate::store::run::playback::Playback;
 use activity::lecture::markdown::{self, TextBlock};
 use activity::lecture::{Mark, Run, Slide, WordedSlide, Words};
-use analysis::evidence::Kind;
+use causes::evidence::Kind;
 use cluster::event::{Event, LossReason, NetworkEvent};
 use cluster::input::{Input, Setting};
 use course::lesson::Inline;
+use narration::rich_text::{RichText, Segment};
+use narration::{Matter, StepReports};
 use script::Caption;
 use std::rc::Rc;
-use story::rich_text::{RichText, Segment};
-use story::{Matter, StepReports};
 use timeline::Timeline;
 
 impl Screen<'_> {
@@ -82,7 +82,7 @@ impl Screen<'_> {
             (_, Some((_, caption))) => (self.one_line(caption), vec![step.render_report(locale)]),
             _ => match self.conclusion(playback, &step) {
                 Some(result) => {
-                    (story::rich_text::plain(&result.headline), vec![result.explanation])
+                    (narration::rich_text::plain(&result.headline), vec![result.explanation])
                 }
                 None => (step.headline_text(locale), explanation(&step, locale)),
             },
@@ -173,7 +173,7 @@ impl Screen<'_> {
 /// Returns whether a step's headline tells of an election or of a link's fault, or describes a
 /// cluster that has such a fault or no leader.
 fn is_about_election_or_link(run: &Timeline, depth: Depth) -> bool {
-    let step = story::describe_step(run.lab(), run.events(), depth);
+    let step = narration::describe_step(run.lab(), run.events(), depth);
     let subject = &step.subject;
     if matches!(subject.matter, Matter::Election { .. }) || subject.new_role.is_some() {
         return true;
@@ -184,7 +184,7 @@ fn is_about_election_or_link(run: &Timeline, depth: Depth) -> bool {
     }
     let is_about_link = |event: &Event| match event {
         Event::Network(NetworkEvent::Lost { reason, .. }) => *reason == LossReason::Cut,
-        Event::Network(_) => story::message_of(event).is_none(),
+        Event::Network(_) => narration::message_of(event).is_none(),
         _ => false,
     };
     let sets_link = matches!(run.last_input(), Some(Input::Set(Setting::Link { .. })));

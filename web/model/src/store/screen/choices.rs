@@ -7,9 +7,9 @@ use crate::store::base::prefs::{Depth, StopAt, Tab, find_by_name};
 use crate::store::run::event_filter::EVENT_FILTERS;
 use crate::store::run::playback::Playback;
 use crate::store::run::selection::{Selection, SourceView};
-use analysis::why::{Variable, Watch};
+use causes::why::{Variable, Watch};
 use diagram::meaning::{Meaning, Named};
-use outline::history::measurements::Period;
+use history::measurements::Period;
 use script::CallSelector;
 use timeline::EventFilter;
 

@@ -8,13 +8,13 @@ use crate::store::run::playback::Playback;
 use crate::store::run::setup::Source;
 use crate::subject::{Layer, Subject};
 use activity::lecture::Slide;
-use analysis::evidence::{Decision, Evidence, Kind, Query};
+use causes::evidence::{Decision, Evidence, Kind, Query};
 use cluster::view::{RequestOutcome, RequestView};
 use diagram::context::OwnStep;
-use story::Matter;
+use narration::Matter;
+use sentences::speaker::Speaker;
 use timeline::EventKinds;
 use timeline::journal::Topic;
-use wording::speaker::Speaker;
 
 /// Determines the subject of the diagram, and finds the evidence for that subject.
 #[derive(Clone, Copy)]

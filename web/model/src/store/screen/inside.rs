@@ -4,9 +4,9 @@ use super::Screen;
 use crate::store::base::prefs::{Depth, Tab};
 use crate::store::run::playback::Playback;
 use crate::store::run::selection::SourcePicture;
-use analysis::origin::completed_stage;
-use story::StepReports;
-use story::why::Step;
+use causes::origin::completed_stage;
+use narration::StepReports;
+use narration::why::Step;
 
 /// The field of the Ready loop. A card that names it gets the drawing.
 const LOOP_FIELD: &str = "host";

@@ -5,7 +5,7 @@ use crate::store::screen::sizes::Size;
 use crate::subject::Layer;
 use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::source::excerpt::excerpt;
-use analysis::evidence::Kind;
+use causes::evidence::Kind;
 use course::link::Link;
 use diagram::{Group, Role};
 use script::Predicate;

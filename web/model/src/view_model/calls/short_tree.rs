@@ -3,8 +3,8 @@
 
 use super::values::{brief_text, change_text};
 use super::{CallRowVm, Tree, in_parentheses, repeats_message};
-use analysis::calls::{Calls, is_dispatcher, is_host_call};
-use analysis::function;
+use causes::calls::{Calls, is_dispatcher, is_host_call};
+use causes::function;
 use raft_core::MessageType;
 use raft_core::calls::{Call, Value};
 use sorting::SortWithKey;

@@ -1,7 +1,7 @@
 //! Formats recorded values for the trees, the source and the search.
 
 use crate::view_model::labels;
-use analysis::calls::{FunctionText, NetChange};
+use causes::calls::{FunctionText, NetChange};
 use raft_core::calls::{Call, NoteKind, ToValue, Value};
 use raft_core::{Message, NONE};
 
@@ -14,7 +14,7 @@ const MIN_NAME_CHARS: usize = 4;
 /// Formats a value as `raftglass calls` does, except that ranges have the diagram's dash. Beside
 /// Rust source, `3..7` would seem to exclude 7.
 pub(crate) fn value_text(value: &Value) -> String {
-    let mut text = inspector::text::value(value);
+    let mut text = etcd_map::text::value(value);
     // A text with quotes is left unchanged, because its `..` could be part of the user's value.
     while let Some(at) = text.find("..").filter(|_| !text.contains('"')) {
         let first = text[..at].rsplit('[').next().unwrap_or_default();

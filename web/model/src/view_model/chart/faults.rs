@@ -7,7 +7,7 @@ use crate::store::run::action_name::ActionName;
 use crate::view_model::{Scene, load};
 use cluster::input::{Input, NodeInput, Setting};
 use diagram::{Font, Rect};
-use outline::history::measurements::Measurements;
+use history::measurements::Measurements;
 
 const TICK_HEIGHT: i32 = 5;
 

@@ -5,7 +5,7 @@ use crate::i18n::keys;
 use crate::store::base::prefs::Depth;
 use crate::view_model::{Scene, labels};
 use diagram::{Font, Rect};
-use outline::history::measurements::{NodeState, Reading, Slices};
+use history::measurements::{NodeState, Reading, Slices};
 use raft_core::ProgressState;
 
 pub(super) const MIN_ROW_HEIGHT: i32 = 15;
@@ -100,7 +100,7 @@ fn look(state: NodeState) -> Swatch {
 }
 
 fn name(scene: Scene, state: NodeState) -> String {
-    let of_progress = |state| story::format::progress_state(state).to_owned();
+    let of_progress = |state| narration::format::progress_state(state).to_owned();
     match state {
         NodeState::Replicate => of_progress(ProgressState::Replicate),
         NodeState::Probe => of_progress(ProgressState::Probe),

@@ -5,11 +5,11 @@ use super::drawing::{Band, DrawingVm};
 use crate::i18n::{args, keys};
 use crate::view_model::Scene;
 use diagram::Font;
-use outline::history::measurements::Measurements;
-use outline::history::periods::BadPeriod;
+use history::measurements::Measurements;
+use history::periods::BadPeriod;
+use sentences::speaker::Speaker;
 use sorting::SortWithKey;
 use std::cmp::Reverse;
-use wording::speaker::Speaker;
 
 /// A shade reaches this far past its writes, so that it holds their whole crosses.
 const MARGIN: i32 = 3;

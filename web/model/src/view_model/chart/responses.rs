@@ -7,7 +7,7 @@ use crate::view_model::Scene;
 use diagram::Rect;
 use diagram::palette::Palette;
 use diagram::style::hue;
-use outline::history::measurements::{Measurements, Response, duration_text};
+use history::measurements::{Measurements, Response, duration_text};
 
 /// The height of the row of the failed writes, above the plot.
 pub(super) const HEAD_HEIGHT: i32 = 21;

@@ -8,12 +8,12 @@ use crate::view_model::chart::{self, DrawingVm};
 use crate::view_model::labels::Choice;
 use cluster::HostKind;
 use cluster::units::{millis, millis_range, percent};
-use outline::history::measurements::Measurements;
-use outline::history::periods::PeriodText;
+use history::measurements::Measurements;
+use history::periods::PeriodText;
 use raft_core::NO_LIMIT;
+use sentences::speaker::Speaker;
 use sorting::SortWithKey;
 use std::rc::Rc;
-use wording::speaker::Speaker;
 
 /// The number of bad periods that are listed for each run.
 const MAX_PERIODS: usize = 4;

@@ -1,12 +1,12 @@
 //! One backoff under all probe strategies: the logs, an arc for each rejection, and the counts.
 
 use crate::i18n::{args, keys};
-use crate::store::run::compare::strategies::{BackoffComparison, Ending, Replay};
 use crate::store::screen::Screen;
 use crate::view_model::Scene;
 use crate::view_model::labels::{self, time};
 use diagram::style::{Hue, hue};
 use raft_core::{Index, Term};
+use what_if::strategies::{BackoffComparison, Ending, Replay};
 
 /// The width of each drawing, in SVG units.
 pub const WIDTH: u64 = 280;
@@ -193,7 +193,7 @@ fn strategy(scene: Scene, replay: &Replay, columns: Columns) -> StrategyVm {
     let is_accepted = matches!(replay.ending, Ending::Accepted { .. });
     let last_probe = replay.rejections.last().map(|(_, [_, next])| column(next - 1));
     StrategyVm {
-        name: scene.text(::story::probe_strategy_key(replay.probe)),
+        name: scene.text(::narration::probe_strategy_key(replay.probe)),
         is_actual: false,
         rejections: replay.rejections.len(),
         round_trips: replay.rejections.len() + usize::from(is_accepted),

@@ -2,8 +2,8 @@ use super::*;
 use crate::action::{Client, Command, Run, Select, Time, Why};
 use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::narration::narration;
-use ::story::rich_text::plain;
-use analysis::why::{Variable, Watch};
+use ::narration::rich_text::plain;
+use causes::why::{Variable, Watch};
 use cluster::input::{Input, NodeInput};
 
 fn embed(options: &[(&str, &str)]) -> Store {

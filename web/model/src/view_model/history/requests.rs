@@ -7,10 +7,10 @@ use crate::view_model::{Scene, labels};
 use cluster::event::UnknownReason;
 use cluster::view::{RequestOutcome, RequestView};
 use diagram::style::Tone;
-use outline::history::{Fate, History, Operation, OperationId, Verdict, View};
+use history::{Fate, History, Operation, OperationId, Verdict, View};
+use narration::{events, format};
 use raft_core::NodeId;
-use story::{format, narration};
-use wording::arg::isolate;
+use sentences::arg::isolate;
 
 /// Steady writes share rows, so the list reaches back until it has this many, or this many
 /// requests.
@@ -115,7 +115,7 @@ fn knowledge(scene: Scene, request: Option<&RequestView>) -> String {
     let key = match request.ending.as_ref().map(|it| &it.outcome) {
         None => keys::HISTORY_WAITING,
         Some(RequestOutcome::Answered { reply, .. }) => {
-            return isolate(narration::reply_text(scene.locale, reply));
+            return isolate(events::reply_text(scene.locale, reply));
         }
         Some(RequestOutcome::Failed) => keys::HISTORY_FAILED,
         Some(RequestOutcome::Unknown { reason: UnknownReason::TimedOut }) => {

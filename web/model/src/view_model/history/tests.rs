@@ -3,10 +3,10 @@ use crate::action::{Command, Predict, StartAction, Time};
 use crate::store::Store;
 use crate::store::base::prefs::Tab;
 use crate::view_model::narration::{NarrationVm, narration};
+use ::narration::rich_text::plain;
 use expect_test::expect;
-use story::rich_text::plain;
 
-const SPLIT: &str = include_str!("../../../../../sim/outline/tests/history/split.raft");
+const SPLIT: &str = include_str!("../../../../../explain/history/tests/history/split.raft");
 
 fn open(script: &str) -> Store {
     let mut store = Store::with_options(&[("depth", "etcd")]);

@@ -2,7 +2,7 @@
 //! done.
 
 use super::Part;
-use analysis::origin::{completed_stage, sent_messages};
+use causes::origin::{completed_stage, sent_messages};
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::rule::Rule;
 use cluster::view::{HostStage, HostThread, Internals, MessageFields, NodeView, ReadyView};

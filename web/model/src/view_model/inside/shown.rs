@@ -5,8 +5,8 @@ use super::contents::Content;
 use super::node::Node;
 use super::replay::Replay;
 use super::{Part, parts};
-use analysis::calls::{Channel, Interval};
-use analysis::function;
+use causes::calls::{Channel, Interval};
+use causes::function;
 use cluster::view::{HostStage, NodeView};
 
 /// What the drawing shows, without its words.

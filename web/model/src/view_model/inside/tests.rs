@@ -137,7 +137,7 @@ fn at_calls(script: &str, names: &[&str], watched: &[Part]) -> String {
     let mut store = at_end(script);
     let lines = names.iter().map(|name| {
         let index = store.run.step_calls().calls.spelled(name).next().expect(name);
-        let subject = analysis::calls::SourceTarget::Call(index);
+        let subject = causes::calls::SourceTarget::Call(index);
         store.reduce(Code::Open { position: store.position(), subject });
         let node = store.run.step_calls().calls[index].node;
         let vm = beside_source(store.scene(), &store.playback, node, Click::Nothing).unwrap();

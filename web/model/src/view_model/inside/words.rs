@@ -109,7 +109,7 @@ pub(super) fn wordings(scene: Scene, content: &Content, earlier: &Content) -> Ve
         Content::Log { snapshot, span, .. } => log(scene, snapshot, span),
         Content::Messages(ref list) => messages(scene, list),
         Content::Vote { term, vote } => {
-            let vote = story::format::node_or_none(vote);
+            let vote = narration::format::node_or_none(vote);
             vec![
                 format!("Term {term}, Vote {vote}"),
                 format!("Term {term}, {vote}"),
@@ -202,7 +202,7 @@ fn matches(rows: &[(NodeId, Index)], earlier: &Content) -> Vec<String> {
 }
 
 fn hard_state(HardState { term, vote, commit }: HardState, is_of_election: bool) -> Vec<String> {
-    let election = format!("Term {term}, Vote {}", story::format::node_or_none(vote));
+    let election = format!("Term {term}, Vote {}", narration::format::node_or_none(vote));
     let all = format!("{election}, Commit {commit}");
     if is_of_election {
         vec![all, election, format!("Term {term}")]

@@ -3,7 +3,7 @@ use crate::action::{Action, Run, Study, Table};
 use crate::i18n::{self, args, keys};
 use crate::store::base::catalogue;
 use crate::view_model::Scene;
-use analysis::tables;
+use causes::tables;
 use sorting::SortWithKey;
 
 /// Maximum number of results that are listed.

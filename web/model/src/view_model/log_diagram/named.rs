@@ -2,11 +2,11 @@
 use crate::store::Store;
 use crate::subject::{Subject, add_names};
 use crate::view_model::lecture::own_words;
-use analysis::evidence::Struck;
+use causes::evidence::Struck;
 use cluster::view::NodeView;
 use diagram::context::DiagramContext;
+use history::Conclusion;
 use i18n::rich_text::Segment;
-use outline::history::Conclusion;
 use raft_core::{Index, NodeId, StateType};
 use sorting::SortWithKey;
 use timeline::journal::{Fact, Topic};

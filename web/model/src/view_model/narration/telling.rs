@@ -2,8 +2,8 @@
 //! section.
 
 use crate::i18n::Locale;
-use ::story::rich_text::{RichText, Segment, join_sentences, plain};
-use ::story::{Report, StepReports};
+use narration::rich_text::{RichText, Segment, join_sentences, plain};
+use narration::{Report, StepReports};
 
 /// The maximum number of visible words in the narration of a step.
 const MAX_WORDS: usize = 90;
@@ -101,7 +101,7 @@ impl Paragraph {
     fn new(report: &Report, locale: Locale, hides_reasons: bool) -> Self {
         let keys = report.keys().take(if hides_reasons { 1 } else { usize::MAX });
         let sentence =
-            |key| Sentence::new(report.render(locale, key), locale, ::story::is_essential(key));
+            |key| Sentence::new(report.render(locale, key), locale, narration::is_essential(key));
         Paragraph(keys.map(sentence).collect())
     }
 
@@ -126,5 +126,5 @@ impl Paragraph {
 }
 
 fn words(locale: Locale, text: &[Segment]) -> usize {
-    wording::speaker::word_count(locale, &plain(text))
+    sentences::speaker::word_count(locale, &plain(text))
 }

@@ -9,9 +9,9 @@ use crate::i18n::Locale;
 use crate::store::Store;
 use crate::view_model::details::details;
 use crate::view_model::labels;
-use ::story::rich_text;
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
 use expect_test::{Expect, expect};
+use narration::rich_text;
 
 fn store(options: &[(&str, &str)]) -> Store {
     Store::with_options(options)

@@ -7,10 +7,10 @@ use crate::store::run::client::ClientState;
 use crate::store::run::selection::Selection;
 use crate::store::screen::Screen;
 use crate::view_model::{Scene, labels};
-use analysis::why::{Variable, Watch};
+use causes::why::{Variable, Watch};
 use cluster::input::{Input, NodeInput};
 use cluster::view::NodeView;
-use inspector::fields::{SYNC_STAGES, stage_name};
+use etcd_map::fields::{SYNC_STAGES, stage_name};
 use raft_core::{ConfChangeSingle, ConfChangeType, ConfChangeV2, StateType};
 
 /// A button that applies an action to a node or a message.

@@ -2,7 +2,7 @@
 use super::texts;
 use crate::store::screen::Screen;
 use crate::view_model::{Scene, labels};
-use inspector::fields::{self, Field, Status, Value};
+use etcd_map::fields::{self, Field, Status, Value};
 
 /// The maximum number of nested members that are listed. More would leave no room for the card's
 /// text.

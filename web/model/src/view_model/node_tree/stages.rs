@@ -4,7 +4,7 @@ use crate::i18n::{args, keys};
 use crate::view_model::{Scene, labels};
 use cluster::input::{Input, NodeInput};
 use cluster::view::{HostStage, NodeView};
-use inspector::fields::stage_name;
+use etcd_map::fields::stage_name;
 
 /// The controls of one stage.
 #[derive(Clone, Debug, PartialEq)]

@@ -3,7 +3,7 @@ use crate::i18n::{Key, args, keys};
 use crate::store::base::prefs::Depth;
 use crate::view_model::{Scene, labels};
 use cluster::view::{HostStage, NodeView};
-use inspector::fields::{Field, Status, Value, stage_name};
+use etcd_map::fields::{Field, Status, Value, stage_name};
 
 /// Returns the name of a field, translated if it is not an identifier from the source.
 pub(super) fn name(scene: Scene, field: &Field) -> String {

@@ -6,7 +6,7 @@ use crate::store::screen::sizes::Size;
 use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::narration::narration;
 use crate::view_model::timeline_pane::timeline;
-use analysis::evidence::Decision;
+use causes::evidence::Decision;
 use diagram::fixture::overlaps;
 use predict::{Answer, Misconception};
 use std::collections::BTreeSet;
@@ -230,7 +230,7 @@ fn the_narration_does_not_foretell_the_next_decision() {
             store.reduce(Time::Step);
             let (scene, screen) = (store.scene(), store.screen());
             let vm = narration(scene, screen, &store.playback, &store.selection);
-            story::rich_text::plain(&vm.explanation).contains("accepts the message only if")
+            ::narration::rich_text::plain(&vm.explanation).contains("accepts the message only if")
         })
     };
     assert!(foretells("off") && !foretells("on"));

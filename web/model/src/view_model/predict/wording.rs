@@ -103,8 +103,10 @@ impl<'a> Wording<'a> {
             let values = fact.values.iter().map(|(name, value)| {
                 let text = match value {
                     Value::Number(number) => number.to_string(),
-                    Value::Entries(first, last) => story::format::entries(locale, *first, *last),
-                    Value::Nodes(nodes) => story::format::nodes(locale, nodes),
+                    Value::Entries(first, last) => {
+                        narration::format::entries(locale, *first, *last)
+                    }
+                    Value::Nodes(nodes) => narration::format::nodes(locale, nodes),
                 };
                 (*name, text)
             });

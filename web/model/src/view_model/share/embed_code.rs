@@ -6,7 +6,7 @@ use crate::store::Store;
 use crate::store::base::prefs::Theme;
 use crate::view_model::labels::Choice;
 use crate::view_model::{header, lecture, tabs};
-use etcd_text::html;
+use bilingual::html;
 use std::fmt::Write as _;
 
 /// The style that limits an embed's height, leaving room for the sticky header of a course page.

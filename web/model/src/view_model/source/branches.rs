@@ -4,8 +4,8 @@ use super::LineVm;
 use crate::action::{Action, Code};
 use crate::i18n::{args, keys};
 use crate::view_model::Scene;
-use analysis::calls::call_name;
-use analysis::examples;
+use causes::calls::call_name;
+use causes::examples;
 use raft_core::calls::Call;
 
 #[derive(Clone, Debug, PartialEq)]

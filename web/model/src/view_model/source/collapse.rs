@@ -2,8 +2,8 @@
 //! fit.
 use super::LineVm;
 use crate::i18n::{Locale, args, keys};
-use analysis::calls::is_staged;
-use analysis::function;
+use causes::calls::is_staged;
+use causes::function;
 use raft_core::calls::Call;
 use std::ops::Range;
 

@@ -7,9 +7,9 @@ use crate::store::screen::Screen;
 use crate::store::study::lesson::CardCall;
 use crate::view_model::calls::values::brief_text;
 use crate::view_model::{Scene, labels};
-use analysis::calls::{FunctionText, SourceTarget, call_name, is_host_call};
-use analysis::function;
-use inspector::catalogue;
+use causes::calls::{FunctionText, SourceTarget, call_name, is_host_call};
+use causes::function;
+use etcd_map::catalogue;
 use raft_core::NONE;
 use raft_core::calls::Call;
 

@@ -7,10 +7,10 @@ use crate::store::run::calls::Following;
 use crate::store::screen::Screen;
 use crate::typed::shorten;
 use crate::view_model::Scene;
-use analysis::follow::{Election, Ending, Target};
-use story::format::Depth;
-use story::rich_text::plain;
-use story::why::Step;
+use causes::follow::{Election, Ending, Target};
+use narration::format::Depth;
+use narration::rich_text::plain;
+use narration::why::Step;
 
 /// The number of characters of a command that fit on the button.
 const LABEL_CHARS: usize = 12;

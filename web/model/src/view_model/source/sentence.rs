@@ -6,8 +6,8 @@ use crate::i18n::keys;
 use crate::store::run::playback::Playback;
 use crate::store::run::setup::Source;
 use crate::view_model::Scene;
-use analysis::calls::{SourceTarget, call_name, is_staged};
-use analysis::tables;
+use causes::calls::{SourceTarget, call_name, is_staged};
+use causes::tables;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct SentenceVm {

@@ -2,7 +2,7 @@
 
 use crate::i18n::{Locale, args, keys};
 use crate::view_model::calls::values::{brief_text, change_text};
-use analysis::calls::FunctionText;
+use causes::calls::FunctionText;
 use raft_core::calls::source::Comparison;
 use raft_core::calls::{Call, Note, NoteKind, Value};
 

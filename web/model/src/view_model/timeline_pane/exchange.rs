@@ -1,14 +1,14 @@
 //! Finds the exchange that the sequence diagram is about: a repair, an election or some writes.
 use super::TimelineOptions;
 use crate::i18n::Locale;
-use analysis::evidence::deliveries;
+use causes::evidence::deliveries;
 use cluster::event::{Event, NetworkEvent};
 use cluster::input::MessageId;
 use diagram::MessageWords;
 use litemap::LiteMap;
+use narration::Matter;
 use raft_core::{MessageType, NodeId};
 use std::ops::RangeInclusive;
-use story::Matter;
 use timeline::journal::{Fact, Topic};
 use timeline::{Flight, Timeline};
 

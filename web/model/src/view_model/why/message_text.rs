@@ -45,7 +45,7 @@ fn only_value(locale: Locale, message: &MessageView) -> Option<String> {
     let change = message.text.message().entries.first()?.conf_change();
     let value = match change {
         Ok(Some(change)) => change_label(locale, &change),
-        _ => inspector::fields::entry_label(entry).to_owned(),
+        _ => etcd_map::fields::entry_label(entry).to_owned(),
     };
     (value.chars().count() <= MAX_QUOTED_CHARS && !value.contains('\n')).then_some(value)
 }

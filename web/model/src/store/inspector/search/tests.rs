@@ -5,8 +5,8 @@ use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::base::prefs::Tab;
 use crate::store::fixture::at_backoff;
-use analysis::calls::Channel;
-use analysis::tables;
+use causes::calls::Channel;
+use causes::tables;
 use expect_test::expect;
 
 /// Returns the results as text. The selected row starts with `>`.
@@ -242,7 +242,7 @@ fn the_search_opens_a_call_that_does_the_work_of_its_function() {
         store.choose_result(query);
         let selected = store.playback.selected_call(&store.run);
         let call = selected.expect("a call is open");
-        format!("{query}: {}\n", inspector::text::signature(call.call()))
+        format!("{query}: {}\n", etcd_map::text::signature(call.call()))
     };
     let queries = [
         "raft.Step",

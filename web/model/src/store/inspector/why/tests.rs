@@ -5,7 +5,7 @@ use crate::action::{Action, Client, Command, Run, Select, StartAction, Study, Ti
 use crate::store::Store;
 use crate::store::base::prefs::Depth;
 use crate::store::fixture::{at_backoff, lesson_files};
-use analysis::why::{Ending, Reading, Variable};
+use causes::why::{Ending, Reading, Variable};
 use expect_test::expect;
 
 fn finish(store: &mut Store) {

@@ -5,9 +5,9 @@ use crate::store::base::options::example_options;
 use crate::store::fixture::at_backoff;
 use crate::view_model::source::sentence::sentence;
 use crate::view_model::source::{Body, LineVm, SourceVm, source};
-use analysis::calls::call_name;
-use analysis::examples;
-use analysis::tables;
+use causes::calls::call_name;
+use causes::examples;
+use causes::tables;
 use test_support::sweep;
 
 fn pane(store: &Store) -> SourceVm {

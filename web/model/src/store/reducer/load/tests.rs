@@ -7,8 +7,8 @@ use crate::store::base::prefs::{Motion, StopAt, Tab};
 use crate::store::base::speed::Speed;
 use crate::store::screen::sizes::{MeasuredPane, Size};
 use crate::view_model::{history, load, narration};
+use ::narration::rich_text::plain;
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
-use story::rich_text::plain;
 use test_support::sweep;
 
 fn running() -> Store {

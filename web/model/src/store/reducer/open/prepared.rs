@@ -42,7 +42,7 @@ impl Store {
 /// Returns the first step at which two runs differ in a way that the narration tells.
 fn first_difference(mut a: Timeline, mut b: Timeline, depth: Depth) -> Option<usize> {
     let headline = |run: &Timeline| {
-        story::describe_step(run.lab(), run.events(), depth).headline_text(Locale::EN)
+        narration::describe_step(run.lab(), run.events(), depth).headline_text(Locale::EN)
     };
     a.seek(0);
     b.seek(0);

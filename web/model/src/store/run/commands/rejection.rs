@@ -1,10 +1,8 @@
 //! The command *Cause a rejection*, which makes a follower's log diverge and plays the backoff.
 mod caused;
-mod plan;
 #[cfg(test)]
 mod tests;
 
-use super::rehearsal::MAX_WAIT_STEPS;
 use super::{Commands, rejection_notice};
 use crate::i18n::{Locale, keys};
 use crate::store::run::RunState;
@@ -12,10 +10,11 @@ use crate::store::run::action_name::ActionName;
 use crate::store::run::playback::Focus;
 use caused::SetUp;
 use cluster::input::{Input, InputError, NodeInput};
-use plan::{Obstacle, Preparation};
+use narration::StepReports;
 use raft_core::ProgressState;
-use story::StepReports;
 use timeline::INPUT_LIMIT;
+use what_if::rehearsal::MAX_WAIT_STEPS;
+use what_if::rejection::{self as plan, Obstacle, Preparation};
 
 pub(in crate::store) use caused::CausedRejection;
 

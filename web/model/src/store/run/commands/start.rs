@@ -4,7 +4,6 @@
 mod tests;
 
 use super::Commands;
-use super::rehearsal::{Rehearsal, has_acknowledged_all};
 use crate::action::StartAction;
 use crate::i18n::{Locale, keys};
 use crate::store::base::prefs::Depth;
@@ -16,9 +15,10 @@ use crate::store::run::playback::Focus;
 use crate::store::run::setup::Source;
 use cluster::input::{Input, NetworkInput, NodeInput};
 use diagram::meaning::Meaning;
+use narration::StepReports;
 use raft_core::{Index, NodeId};
-use story::StepReports;
 use timeline::lab::Lab;
+use what_if::rehearsal::{Rehearsal, has_acknowledged_all};
 
 /// The leader at the opening of the start scenario.
 const LEADER: NodeId = 1;

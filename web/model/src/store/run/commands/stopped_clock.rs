@@ -3,12 +3,12 @@
 #[cfg(test)]
 mod tests;
 
-use super::rehearsal::{MAX_WAIT_STEPS, Rehearsal};
 use crate::store::run::RunState;
 use crate::store::run::player::Player;
 use cluster::input::{Input, MessageInput, NodeInput};
 use cluster::view::HostThread;
 use timeline::lab::Lab;
+use what_if::rehearsal::{MAX_WAIT_STEPS, Rehearsal};
 
 impl RunState {
     /// Returns whether the clock is off because of the user, and not because of the script.

@@ -6,7 +6,7 @@ mod tests;
 use super::Playback;
 use super::state::{Course, Focus, Plan, State};
 use crate::store::run::player::Player;
-use outline::Importance;
+use stops::Importance;
 
 /// The number of stops above which an action has much to show.
 const MANY_STOPS: usize = 20;

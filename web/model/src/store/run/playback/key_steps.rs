@@ -1,5 +1,5 @@
 //! Key steps, the largest step size. They are the author's marks. After the last mark, or once the
-//! user has left the author's run, they are the turning points that `story` finds in the events.
+//! user has left the author's run, they are the turning points that the journal finds in the events.
 #[cfg(test)]
 mod tests;
 
@@ -20,7 +20,7 @@ const MAX_EVENTS_PER_KEY_STEP: usize = 1_000;
 /// Returns whether the current step is a key step, whatever the author's marks are.
 fn is_turning_point(timeline: &Timeline) -> bool {
     timeline.journal().latest(Topic::KeyStep, timeline.position()) == Some(timeline.position())
-        || outline::completes_split_vote(timeline)
+        || stops::completes_split_vote(timeline)
 }
 
 impl RunState {
@@ -66,7 +66,7 @@ impl RunState {
         let after_actions = self.timeline.inputs().actions().last().map_or(0, |(at, _)| at + 1);
         let is_at_rest = |it: &Timeline| {
             it.position() >= after_actions
-                && story::describe_step(it.lab(), it.events(), depth).is_quiet()
+                && narration::describe_step(it.lab(), it.events(), depth).is_quiet()
         };
         for _ in 0..MAX_EVENTS_PER_KEY_STEP {
             let has_moved = !is_at_rest(&ahead) && ahead.step_until(Stop::Event);
@@ -101,7 +101,7 @@ impl RunState {
             run.lab().node_summaries().iter().any(|it| it.role == StateType::Candidate)
         };
         while past.position() + 1 < self.position() && has_candidate(&past) && past.step() {
-            if outline::completes_split_vote(&past) {
+            if stops::completes_split_vote(&past) {
                 found = Some(past.position());
             }
         }

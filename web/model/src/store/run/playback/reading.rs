@@ -5,11 +5,11 @@ use crate::i18n::Locale;
 use crate::store::base::prefs::Depth;
 use crate::store::run::RunState;
 use crate::store::run::player::Player;
-use analysis::evidence::{Evidence, Query};
-use outline::Importance;
-use story::StepReports;
-use story::rich_text::{RichText, Segment, plain};
-use wording::speaker::{Speaker, word_count};
+use causes::evidence::{Evidence, Query};
+use narration::StepReports;
+use narration::rich_text::{RichText, Segment, plain};
+use sentences::speaker::{Speaker, word_count};
+use stops::Importance;
 
 /// The time for one word at the default speed.
 const MS_PER_WORD: f64 = 200.0;
@@ -44,11 +44,11 @@ impl Narrated {
         let step = &self.description;
         let reasons = step.keys().skip(1).zip(step.render_each_reason(locale));
         let reasons = Vec::from_iter(reasons.filter(|(_, text)| !text.is_empty()));
-        let essential_reason = reasons.iter().rfind(|(key, _)| story::is_essential(*key));
+        let essential_reason = reasons.iter().rfind(|(key, _)| narration::is_essential(*key));
         let reason = essential_reason.or(reasons.first()).map(|(_, text)| text.clone());
-        let essential = step.also().find(|it| it.keys().take(1).any(story::is_essential));
+        let essential = step.also().find(|it| it.keys().take(1).any(narration::is_essential));
         let essential = essential.map(|it| it.render(locale, it.headline));
-        story::rich_text::join_sentences(locale, reason.into_iter().chain(essential))
+        narration::rich_text::join_sentences(locale, reason.into_iter().chain(essential))
     }
 }
 
@@ -70,7 +70,7 @@ impl Playback {
             Some(last_stop) => last_stop.description.clone(),
             None if is_still || self.is_holding() => run.explain_step(depth),
             None if run.lab().is_interactive() => {
-                run.abridge(depth, story::describe_step(run.lab(), &[], depth))
+                run.abridge(depth, narration::describe_step(run.lab(), &[], depth))
             }
             // A trace or an etcd test script is not waiting for anything, so describe its step.
             None => run.abridge(depth, run.describe_step(depth)),

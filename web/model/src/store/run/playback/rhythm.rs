@@ -8,7 +8,7 @@ use super::state::Focus;
 use crate::store::base::prefs::{Depth, StopAt};
 use crate::store::base::speed::Speed;
 use crate::store::run::player::Player;
-use outline::{Episode, Importance, Stop, load};
+use stops::{Episode, Importance, Stop, load};
 
 /// The highest speed exponent at which Play waits, except in a demonstration.
 const MAX_HOLD_SPEED: i8 = -2;

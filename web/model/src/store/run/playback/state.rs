@@ -1,6 +1,6 @@
 //! Whether playback moves, and where it is heading.
 
-use outline::Importance;
+use stops::Importance;
 
 /// The position at which an animation ends, and its pace.
 #[derive(Clone, Copy, Debug, PartialEq)]

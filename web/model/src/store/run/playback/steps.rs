@@ -9,7 +9,7 @@ use crate::store::run::RunState;
 use crate::store::run::commands::rejection_notice;
 use crate::store::run::player::Player;
 use crate::typed;
-use analysis::past::{Past, Step};
+use causes::past::{Past, Step};
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::{Input, InputError};
 use cluster::view::HostStage;

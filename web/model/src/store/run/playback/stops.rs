@@ -5,8 +5,8 @@ mod tests;
 use crate::store::base::prefs::Depth;
 use crate::store::run::RunState;
 use crate::store::run::player::{Player, delivers};
-use outline::Stops;
-use story::StepReports;
+use narration::StepReports;
+use stops::Stops;
 use timeline::EventKinds;
 
 /// Maximum number of steps that are searched for the delivery of the selected message.
@@ -18,7 +18,7 @@ impl RunState {
     }
 
     /// Returns the outline's stop at the current position, if it has one.
-    pub(crate) fn stop(&self, depth: Depth) -> Option<outline::Stop> {
+    pub(crate) fn stop(&self, depth: Depth) -> Option<stops::Stop> {
         self.with_outline(depth, |stops| stops.at(self.position()))
     }
 
@@ -31,7 +31,7 @@ impl RunState {
     /// Returns the narration of the current step, with the reasons that are slow to verify.
     pub(crate) fn explain_step(&self, depth: Depth) -> StepReports {
         let explain = || {
-            let step = self.abridge(depth, story::explain_step(&self.timeline, depth));
+            let step = self.abridge(depth, narration::explain_step(&self.timeline, depth));
             let is_quiet =
                 self.timeline.summary_at(self.position()).kinds.contains(EventKinds::QUIET);
             if (step.is_event || !is_quiet)
@@ -51,7 +51,7 @@ impl RunState {
 
     /// Returns the narration of the current step, without the reasons that are slow to verify.
     pub(crate) fn describe_step(&self, depth: Depth) -> StepReports {
-        story::describe_step(self.lab(), self.timeline.events(), depth)
+        narration::describe_step(self.lab(), self.timeline.events(), depth)
     }
 }
 

@@ -2,7 +2,7 @@
 use super::*;
 use crate::action::{Client, Hosts, Scope, Select, Shortcut, StartAction, View, Why};
 use crate::store::base::prefs::{Depth, StopAt};
-use analysis::why::{Variable, Watch};
+use causes::why::{Variable, Watch};
 use cluster::prng::Prng;
 use raft_core::ProbeStrategy;
 

@@ -2,7 +2,7 @@
 use super::Lessons;
 use crate::store::run::RunState;
 use crate::store::run::calls::SelectedCall;
-use analysis::calls::{Cursor, FunctionText, StepCalls};
+use causes::calls::{Cursor, FunctionText, StepCalls};
 use raft_core::calls::Call;
 use script::InspectorCue;
 use std::rc::Rc;

@@ -4,7 +4,7 @@ use super::{Lesson, in_language};
 use crate::i18n::Locale;
 use crate::store::base::prefs::{Depth, Tab};
 use crate::subject::{Layers, Subject};
-use analysis::evidence::Query;
+use causes::evidence::Query;
 use course::lesson::{CardAnchor, LEAVES_OUT};
 use diagram::Demand;
 use diagram::context::Goal;

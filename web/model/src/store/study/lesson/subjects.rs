@@ -10,7 +10,7 @@ pub(super) use view::CardView;
 
 use crate::store::base::prefs::Depth;
 use crate::subject::{Layer, Layers, Subject, add_names, add_operands, plain_text};
-use analysis::evidence::{Evidence, Kind, Query, last_delivery, next_to_arrive};
+use causes::evidence::{Evidence, Kind, Query, last_delivery, next_to_arrive};
 use cluster::view::NodeView;
 use course::lesson::{CardAnchor, GOAL, LEAVES_OUT, Text};
 use diagram::Demand;

@@ -4,7 +4,7 @@ use super::{Outcome, Pass, Predictor, Reply, topic};
 use crate::action::{Direction, Select, Study};
 use crate::i18n::keys;
 use crate::store::base::notice;
-use analysis::evidence::{Evidence, Query};
+use causes::evidence::{Evidence, Query};
 use predict::Answer;
 
 impl Predictor<'_> {
@@ -135,7 +135,7 @@ impl Predictor<'_> {
         // Show the step's evidence only after its last question, because it would give away the
         // remaining answers.
         let evidence = card.later.is_empty().then(|| {
-            let step = story::describe_step(after.lab(), after.events(), self.player.depth);
+            let step = narration::describe_step(after.lab(), after.events(), self.player.depth);
             Evidence::find(&after, &Query::of_step(&after, &step.subject))
         });
         card.evidence = Some(evidence.unwrap_or_default());

@@ -4,7 +4,7 @@ use crate::action::{Action, Direction, Panel, Run, Time, View};
 use crate::store::base::prefs::Depth;
 use crate::store::run::playback::{MAX_CARD_ANIMATION_MS, Playback};
 use crate::store::run::undo::Cursor;
-use analysis::evidence::Evidence;
+use causes::evidence::Evidence;
 use cluster::event::Event;
 use cluster::input::Input;
 use predict::{Answer, Choice, Kind, Question};

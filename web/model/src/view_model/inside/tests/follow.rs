@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::store::run::selection::SourcePicture;
-use analysis::follow::Happening;
+use causes::follow::Happening;
 
 /// Returns the boxes that the sentence of a stop names, and the others that its call may change.
 fn named_boxes(happening: &Happening) -> (&'static [Part], &'static [Part]) {

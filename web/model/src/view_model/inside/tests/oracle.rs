@@ -166,7 +166,7 @@ fn is_true_hard_state(text: &str, memory: &Memory) -> bool {
     let ([term, vote, commit], _) = memory.previous.unwrap();
     let fields = [
         format!("Term {term}"),
-        format!("Vote {}", story::format::node_or_none(vote)),
+        format!("Vote {}", narration::format::node_or_none(vote)),
         format!("Commit {commit}"),
     ];
     text == "–" || text.split(", ").all(|it| fields.contains(&it.to_owned()))

@@ -6,7 +6,7 @@ use crate::i18n::Locale;
 use crate::store::Store;
 use crate::view_model::narration::{NarrationVm, narration};
 use crate::view_model::rich_text::plain;
-use analysis::evidence::Decision;
+use causes::evidence::Decision;
 use cluster::view::MessageView;
 use diagram::transit::{MessageState, transits};
 use diagram::{DiagramVm, Ground, Role};

@@ -80,7 +80,7 @@ fn followers_that_apply_the_same_change_in_a_row_share_one_stop() {
     let mut stops = Vec::new();
     for position in 1..=run.len() {
         run.seek(position);
-        let report = ::story::describe_step(run.lab(), run.events(), Depth::Paper);
+        let report = narration::describe_step(run.lab(), run.events(), Depth::Paper);
         let text = report.headline_text(Locale::EN);
         if text.contains("applies") && text.contains("make n4 a voter") {
             stops.push(report.notable_headline().unwrap());

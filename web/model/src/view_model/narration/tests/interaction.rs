@@ -120,7 +120,7 @@ fn the_details_list_a_cause_before_its_effect() {
         store.reduce(Time::Step);
         is_rejection(&store)
     }));
-    let cause = ::story::narration::describe_event(Locale::EN, &store.run.timeline.events()[0]);
+    let cause = narration::events::describe_event(Locale::EN, &store.run.timeline.events()[0]);
     let events = details(store.scene()).events;
     assert!(events.len() > 1);
     assert_eq!(events[0], cause.text);

@@ -9,7 +9,7 @@ use crate::store::fixture::lesson_files;
 use crate::view_model::node_tree::field_row;
 use crate::view_model::source::excerpt::{ExcerptVm, excerpt};
 use crate::view_model::source::{Body, LineVm, source};
-use analysis::calls::Stride;
+use causes::calls::Stride;
 
 const LESSON: &str = "07-when-logs-disagree";
 const LOOK: &str = r#"look call=findConflictByTerm line="our_term <= term""#;

@@ -8,8 +8,8 @@ use crate::store::screen::sizes::{MeasuredPane, Size};
 use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::source::follow::{self, FollowVm};
 use crate::view_model::source::sentence::sentence;
-use analysis::follow::Happening;
-use analysis::why::{Variable, Watch};
+use causes::follow::Happening;
+use causes::why::{Variable, Watch};
 use expect_test::expect;
 use test_support::sweep;
 

@@ -4,8 +4,8 @@ use super::{lines, listing, move_cursor, pane};
 use crate::action::{Direction, Table};
 use crate::i18n::Locale;
 use crate::store::Store;
-use analysis::calls::{FunctionText, Stride};
-use analysis::tables;
+use causes::calls::{FunctionText, Stride};
+use causes::tables;
 use expect_test::expect;
 
 fn at(scenario: &str, step: &str, call: &str) -> Store {

@@ -8,7 +8,7 @@ use crate::store::screen::sizes::{MeasuredPane, Size};
 use crate::view_model::inside::in_place_of_logs;
 use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::source::picture::switch;
-use analysis::calls::{AtCall, Calls, Change, SourceTarget, call_name};
+use causes::calls::{AtCall, Calls, Change, SourceTarget, call_name};
 use cluster::input::{Input, NetworkInput, NodeInput, ReadMode, Request};
 use cluster::prng::Prng;
 use cluster::view::NodeView;

@@ -171,7 +171,7 @@ fn a_rejection_can_be_caused_after_the_start_pages_leader_crashes() {
             .run
             .describe_step(store.screen().depth())
             .reasons
-            .contains(&story::keys::TOLD_CRASH_BLOCKS_ELECTION)
+            .contains(&narration::keys::TOLD_CRASH_BLOCKS_ELECTION)
     );
     assert!(longest_backoff(&mut store) > 1);
 }

@@ -24,7 +24,7 @@ fn watch(store: &mut Store, action: StartAction) -> String {
 /// Returns the headline and the reasons of the current step.
 fn narration(store: &Store) -> String {
     let (step, locale) = (store.run.explain_step(store.screen().depth()), store.locale());
-    let reasons = story::rich_text::plain(&step.render_reasons(locale));
+    let reasons = ::narration::rich_text::plain(&step.render_reasons(locale));
     format!("{} | {reasons}", step.headline_text(locale))
 }
 
@@ -301,7 +301,7 @@ fn definitions(action: StartAction, locale: &str) -> (Vec<(String, String, usize
         let vm =
             narration::narration(store.scene(), store.screen(), &store.playback, &store.selection);
         if let Some(definition) = vm.definition {
-            let headline = story::rich_text::plain(&vm.headline);
+            let headline = ::narration::rich_text::plain(&vm.headline);
             match shown.last_mut() {
                 Some(last) if (&last.0, &last.1) == (&definition, &headline) => last.2 += 50,
                 _ => shown.push((definition, headline, 50)),

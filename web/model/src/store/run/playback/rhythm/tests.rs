@@ -11,7 +11,7 @@ use crate::store::base::prefs::Motion;
 use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::narration::{NarrationVm, narration};
 use crate::view_model::rich_text::plain;
-use analysis::evidence::Decision;
+use causes::evidence::Decision;
 use cluster::input::{Input, NodeInput};
 use raft_core::{NodeId, ProgressState};
 

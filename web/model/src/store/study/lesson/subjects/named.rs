@@ -1,7 +1,7 @@
 //! Adds the message, the client request and the values that a `look` command names to a picture.
 use super::Cues;
 use crate::subject::Layer;
-use analysis::evidence::{Kind, delivery_of};
+use causes::evidence::{Kind, delivery_of};
 use cluster::input::RequestId;
 use diagram::inspected::Target;
 use raft_core::NodeId;

@@ -7,7 +7,7 @@ use crate::store::base::prefs::{Depth, Motion};
 use crate::view_model::log_diagram::context;
 use crate::view_model::message::messages;
 use crate::view_model::rich_text::plain;
-use analysis::evidence::Decision;
+use causes::evidence::Decision;
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
 use cluster::prng::Prng;
 use cluster::view::NodeView;
@@ -178,10 +178,10 @@ impl Frame<'_> {
             kinds.push("past");
             return kinds;
         }
-        // The headline must describe the current step or state. The oracle of `story` checks that
+        // The headline must describe the current step or state. The narration's oracle checks that
         // such headlines are true.
         let (depth, locale) = (self.drawn.depth, store.locale());
-        let of_state = story::describe_step(store.lab(), &[], depth);
+        let of_state = narration::describe_step(store.lab(), &[], depth);
         let own = [store.run.explain_step(depth), store.run.describe_step(depth), of_state];
         let is_result = narration.is_result;
         if is_result {

@@ -1,0 +1,104 @@
+//! What the drawing of the network shows: the nodes, the faults of the links, and the messages.
+pub(crate) mod ballots;
+pub(crate) mod chip;
+pub(crate) mod faults;
+pub(crate) mod movement;
+pub(crate) mod node;
+
+use super::context::{DiagramContext, NetworkContext, NetworkShare};
+use super::counts::{self, CountColumn};
+use super::palette::Palette;
+use super::partition::{is_shaded, node_order, partition_sides};
+use super::side::Panel;
+use ballots::{Ballot, ballots};
+use causes::evidence::Kind;
+use faults::Faults;
+use movement::Movement;
+use node::Node;
+use raft_core::NodeId;
+
+pub(crate) struct Network {
+    /// In the order of the lanes, so the nodes of one side are neighbours around the ring.
+    pub nodes: Vec<Node>,
+    /// The nodes on one side, if the cuts form exactly two sides. Empty otherwise.
+    pub first_side: Vec<NodeId>,
+    /// The sides that have no quorum.
+    pub shaded_sides: Vec<Vec<NodeId>>,
+    pub faults: Faults,
+    pub ballots: Vec<Ballot>,
+    pub movement: Movement,
+    /// The count of acknowledgements or confirmations, if the logs have no column for it.
+    pub count: Option<CountColumn>,
+    /// Tells screen readers the count that the logs leave to this drawing, which can be of votes.
+    pub description: String,
+    pub editing: NetworkContext,
+    pub display_ms: f64,
+}
+
+impl Network {
+    pub(crate) fn new(context: &DiagramContext) -> Self {
+        let palette = Palette::new(context);
+        let node = |at: &usize| Node::new(context, &context.run.nodes[*at], &palette);
+        let mut movement = Movement::of_context(context, &palette);
+        if context.network.has_replication_as_dots {
+            movement = movement.with_replication_as_dots();
+        }
+        let sides = partition_sides(context);
+        let ids =
+            |side: &Vec<usize>| Vec::from_iter(side.iter().map(|at| context.run.nodes[*at].id));
+        let count = count(context);
+        let is_of_responses = |count: &CountColumn| {
+            count.decision.is_some_and(|it| matches!(it.kind(), Kind::Stored | Kind::Confirmed))
+        };
+        Network {
+            nodes: node_order(&sides).iter().map(node).collect(),
+            first_side: match &sides[..] {
+                [first, _] => ids(first),
+                _ => Vec::new(),
+            },
+            shaded_sides: sides
+                .iter()
+                .map(ids)
+                .filter(|side| is_shaded(context, side[0]))
+                .collect(),
+            faults: Faults::new(context),
+            ballots: ballots(context, &palette),
+            movement,
+            description: count.as_ref().map(|it| it.description.clone()).unwrap_or_default(),
+            count: count.filter(is_of_responses),
+            editing: context.network.clone(),
+            display_ms: context.run.display_ms,
+        }
+    }
+
+    pub(crate) fn has_room_for_count(&self) -> bool {
+        self.editing.share == NetworkShare::MessagesAndCount
+    }
+
+    /// Returns the pairs of nodes that no partition separates.
+    pub(crate) fn pairs_within_sides(&self) -> Vec<(NodeId, NodeId)> {
+        let mut pairs = self.pairs();
+        pairs.retain(|(a, b)| self.first_side.contains(a) == self.first_side.contains(b));
+        pairs
+    }
+
+    /// Returns each pair of nodes once, with the lower ID first.
+    pub(crate) fn pairs(&self) -> Vec<(NodeId, NodeId)> {
+        let all = self.nodes.iter().flat_map(|a| self.nodes.iter().map(move |b| (a.id, b.id)));
+        all.filter(|(a, b)| a < b).collect()
+    }
+}
+
+fn count(context: &DiagramContext) -> Option<CountColumn> {
+    let panel = match context.network.share {
+        NetworkShare::MessagesAndCount => counts::panels(context).into_iter().next()?,
+        _ if context.leaves_elections_to_network() => {
+            counts::panels(context).into_iter().find(Panel::counts_votes)?
+        }
+        _ => return None,
+    };
+    match panel {
+        Panel::Counts(columns) => columns.into_iter().next(),
+        Panel::Timers(_) | Panel::Machines(_) => None,
+    }
+}

@@ -1,0 +1,62 @@
+//! The responses that the candidates have counted.
+use crate::content::context::DiagramContext;
+use crate::content::labels;
+use crate::content::palette::Palette;
+use crate::content::style::Hue;
+use crate::content::subject::Layer;
+use causes::evidence::{Decision, Outcome, Part};
+use cluster::event::{Event, NodeEvent};
+use cluster::view::NodeView;
+use raft_core::{NodeId, StateType};
+
+/// A vote or a denial that has arrived.
+pub(crate) struct Ballot {
+    pub voter: NodeId,
+    pub candidate: NodeId,
+    pub is_granted: bool,
+    pub is_pre_vote: bool,
+    pub hue: Hue,
+}
+
+pub(super) fn ballots(context: &DiagramContext, palette: &Palette) -> Vec<Ballot> {
+    if !context.lesson.disclosure.shows(Layer::Voters) {
+        return Vec::new();
+    }
+    let mut ballots = Vec::new();
+    for node in context.run.nodes.iter().filter(|node| node.up) {
+        let responses = match node.role {
+            StateType::Candidate | StateType::PreCandidate => labels::ballots(context.depth, node),
+            StateType::Leader => winning_votes(context, node),
+            StateType::Follower => continue,
+        };
+        let of_others = responses.into_iter().filter(|(voter, _)| *voter != node.id);
+        ballots.extend(of_others.map(|(voter, is_granted)| Ballot {
+            voter,
+            candidate: node.id,
+            is_granted,
+            is_pre_vote: node.role == StateType::PreCandidate,
+            hue: palette.hue(node.term),
+        }));
+    }
+    ballots
+}
+
+/// Returns the votes that have elected a leader, if the picture is about that moment. The leader
+/// itself has forgotten them.
+fn winning_votes(context: &DiagramContext, leader: &NodeView) -> Vec<(NodeId, bool)> {
+    let is_win = |event: &Event| matches!(event, Event::Node(NodeEvent::RoleChanged { node, .. }) if *node == leader.id);
+    let evidence = &context.run.evidence;
+    if !evidence.is_summary && !context.run.events.iter().any(is_win) {
+        return Vec::new();
+    }
+    let election =
+        Decision::Election { candidate: leader.id, term: leader.term, is_pre_vote: false };
+    let counts = evidence.counts.iter();
+    let won =
+        counts.filter(|count| (count.decision, count.outcome) == (election, Outcome::Reached));
+    let mut voters =
+        Vec::from_iter(won.flat_map(|it| &it.sets).flat_map(|it| it.with(Part::Counted)));
+    voters.sort_unstable();
+    voters.dedup();
+    voters.into_iter().map(|voter| (voter, true)).collect()
+}

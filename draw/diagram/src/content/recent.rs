@@ -1,0 +1,62 @@
+//! What has happened since the latest action, that is, since a user or a script last did more than
+//! let the cluster run. Free play reserves room for all of it until the next action, so that the
+//! cells do not grow and shrink while a run plays.
+use causes::evidence::{Evidence, Kind, Query, Repair, Struck};
+use raft_core::Index;
+use std::sync::Arc;
+use timeline::Timeline;
+use timeline::journal::{Fact, RepairScope, Topic};
+
+#[derive(Clone, Debug, Default)]
+pub struct Recent {
+    /// The highest index that a leader had committed at the time of the action.
+    pub(crate) committed: Index,
+    /// The highest index that any log has reached so far, or by the start of `scope`.
+    pub(crate) longest: Index,
+    pub(crate) repairs: Vec<Repair>,
+    pub(crate) struck: Vec<Struck>,
+    /// The repairs that are in progress.
+    pub(crate) scope: Option<Arc<RepairScope>>,
+    /// Whether the backoffs and the deleted entries are drawn, as they are at a script's mark.
+    /// Otherwise only their room is reserved.
+    pub is_drawn: bool,
+    /// Whether steady writes are on. Too much then happens to reserve room for any of it.
+    pub(crate) is_under_load: bool,
+}
+
+impl Recent {
+    pub fn new(run: &Timeline) -> Self {
+        if status::has_load(run.lab()) {
+            return Recent { is_under_load: true, ..Recent::default() };
+        }
+        let journal = run.journal();
+        // A recording has no actions, so its key steps take their place.
+        let topic = if run.lab().is_interactive() { Topic::Action } else { Topic::KeyStep };
+        let action = journal.latest(topic, run.position()).unwrap_or(0);
+        let committed_by = |node| match &journal.until(Topic::Commit(node), action).next()?.fact {
+            Fact::Committed(commit) => Some(commit.entry.index),
+            _ => None,
+        };
+        let mut hidden = Kind::AUTOMATIC.to_vec();
+        hidden.retain(|kind| !matches!(kind, Kind::Rejections | Kind::Removed));
+        let query =
+            Query { since: action.saturating_sub(1), is_summary: true, hidden, ..Query::default() };
+        let Evidence { repairs, struck, .. } = Evidence::find(run, &query);
+        let scope = journal.repair_scope(run.position()).cloned();
+        let measured_at = scope.as_ref().map_or(run.position(), |it| it.start());
+        Recent {
+            longest: run.chronicle().longest_log_until(measured_at),
+            committed: run.chronicle().nodes().filter_map(committed_by).max().unwrap_or(0),
+            repairs,
+            struck,
+            scope,
+            is_drawn: false,
+            is_under_load: false,
+        }
+    }
+
+    /// Drops the backoffs and the deleted entries, for a picture that shows only its own evidence.
+    pub fn without_marks(self) -> Self {
+        Recent { repairs: Vec::new(), struck: Vec::new(), scope: None, is_drawn: false, ..self }
+    }
+}

@@ -1,0 +1,406 @@
+//! The actions and outcomes that the history lists.
+
+use super::History;
+use super::elections::StepDown;
+use super::operation::{Effect, Fate, OperationId};
+use super::periods::Wait;
+use super::repairs::{CatchUp, Discard};
+use super::replay::Step;
+use super::transfers::TransferEnd;
+use cluster::event::{
+    ClientEvent, Event, LabEvent, LogEvent, MachineEvent, NetworkEvent, RetryReason, UnknownReason,
+};
+use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
+use cluster::kv::Reply;
+use cluster::view::Stale;
+use i18n::keys::{self, Key};
+use narration::format::Depth;
+use raft_core::{ConfState, EntryId, Index, MessageType, NodeId, Term};
+use std::sync::Arc;
+
+#[derive(Clone)]
+pub(super) struct Note {
+    pub position: usize,
+    pub at_ms: u64,
+    pub happening: Happening,
+}
+
+#[derive(Clone)]
+pub(super) enum Happening {
+    /// The first attempt of an operation.
+    Sent {
+        id: OperationId,
+        node: NodeId,
+        is_write: bool,
+    },
+    /// An action on a node, with its text for any number of nodes.
+    OnNode(Key, NodeId),
+    /// A crash, with the commit index in memory and on disk if those differ.
+    Crash(NodeId, Option<(Index, Index)>),
+    Partition(Vec<Vec<NodeId>>),
+    Heal,
+    /// The first link of an isolated node is restored, as the event describes.
+    Reconnect(NodeId, Arc<Event>),
+    /// The rate and the node of the steady writes, or `None` if they stop.
+    Load(Option<(u64, NodeId)>),
+    /// The bad period with this number has its first write.
+    BadPeriod(usize),
+    /// A follower no longer keeps up with the steady writes.
+    FallsBehind(NodeId, Wait),
+    /// A follower gets one snapshot after another. The previous one `has_arrived`, or is lost.
+    SnapshotAgain {
+        leader: NodeId,
+        node: NodeId,
+        has_arrived: bool,
+    },
+    MessageDrop,
+    Delivery {
+        kind: MessageType,
+        from: NodeId,
+        to: NodeId,
+    },
+    /// Any other action, with the event that describes it.
+    Action(Arc<Event>),
+    Elected {
+        node: NodeId,
+        term: Term,
+    },
+    SteppedDown(NodeId, Option<StepDown>),
+    ElectionFailed(NodeId),
+    PreVoteFailed(NodeId),
+    PreVoteEnded {
+        node: NodeId,
+        leader: NodeId,
+    },
+    /// The attempt on the node `previous` has ended for this reason.
+    Retry {
+        id: OperationId,
+        node: NodeId,
+        previous: NodeId,
+        reason: RetryReason,
+        is_write: bool,
+    },
+    Verdict {
+        id: OperationId,
+        fate: Fate,
+        overturns: bool,
+    },
+    /// A further copy of a request is committed.
+    Skipped(OperationId),
+    /// The last of these entries of a plain proposal is committed, after another write or not.
+    Repeated {
+        id: OperationId,
+        after: Option<OperationId>,
+        entries: Vec<EntryId>,
+    },
+    Effect(OperationId, Effect),
+    /// A crash has taken these writes from a node's log.
+    Unsynced(NodeId, Vec<OperationId>),
+    /// A follower discards entries, but does not catch up in the same step.
+    Discard(NodeId, Discard),
+    CaughtUp(Box<CatchUp>),
+    /// A repair has ended while newer steady writes are in flight.
+    KeepsUp(Box<CatchUp>),
+    ReadEnded {
+        id: OperationId,
+        node: NodeId,
+        end: ReadEnd,
+    },
+    TransferEnded(NodeId, TransferEnd),
+    Violation(&'static str),
+    /// The first node has applied a membership change.
+    Members(Arc<ConfState>),
+    /// Any other outcome, with the event that describes it.
+    Outcome(Arc<Event>),
+}
+
+#[derive(Clone)]
+pub(super) enum ReadEnd {
+    Answered { value: Option<Arc<str>>, stale: Option<Stale> },
+    TimedOut,
+    Dropped,
+    Crashed,
+}
+
+impl Happening {
+    /// Returns the action of a step, unless it is an operation or has changed nothing.
+    pub(super) fn of_action(step: &Step) -> Option<Self> {
+        // This is the only action without an event.
+        if let Input::Load { .. } = step.input {
+            return Some(Happening::Load(step.lab.cluster()?.load()));
+        }
+        let event = step.events.first()?;
+        let described = || Happening::Action(Arc::new(event.clone()));
+        Some(match *step.input {
+            // While the clock is off, a delivery is only how time passes.
+            Input::Message(_, MessageInput::Deliver) if step.lab.config()?.clock => {
+                let Event::Network(
+                    NetworkEvent::Delivered { message }
+                    | NetworkEvent::Queued { message }
+                    | NetworkEvent::Lost { message, .. },
+                ) = event
+                else {
+                    return None;
+                };
+                Happening::Delivery { kind: message.kind, from: message.from, to: message.to }
+            }
+            _ if !step.is_action => return None,
+            Input::Node(
+                _,
+                NodeInput::Propose { .. }
+                | NodeInput::Ask { .. }
+                | NodeInput::ProposeConfChange { .. },
+            )
+            | Input::SetClock { .. } => return None,
+            Input::Node(node, NodeInput::Crash) => Happening::Crash(node, lost_commit(step, event)),
+            Input::Node(node, ref input) => {
+                text_of(input).map_or_else(described, |it| Happening::OnNode(it, node))
+            }
+            Input::Network(NetworkInput::Isolate { node }) => {
+                Happening::OnNode(keys::ROW_ISOLATE, node)
+            }
+            Input::Network(NetworkInput::Partition { ref groups }) => {
+                Happening::Partition(groups.clone())
+            }
+            Input::Network(NetworkInput::Heal) => Happening::Heal,
+            Input::Network(NetworkInput::Uncut { from, to }) => {
+                let isolated =
+                    [to, from].into_iter().find(|it| was_isolated(step, *it, (from, to)));
+                isolated.map_or_else(described, |it| Happening::Reconnect(it, event.clone().into()))
+            }
+            Input::Message(_, MessageInput::Drop) => Happening::MessageDrop,
+            _ => described(),
+        })
+    }
+
+    /// Returns the outcome that an event is by itself.
+    pub(super) fn of_event(step: &Step, event: &Event) -> Option<Self> {
+        let described = || Happening::Outcome(Arc::new(event.clone()));
+        Some(match *event {
+            Event::Lab(LabEvent::Violated { ref violation }) => {
+                Happening::Violation(violation.invariant)
+            }
+            Event::Log(LogEvent::ConfChanged { ref config, .. }) => {
+                Happening::Members(Arc::new(config.clone()))
+            }
+            Event::Log(LogEvent::SnapshotInstalled { .. })
+            | Event::Machine(MachineEvent::Panicked { .. }) => described(),
+            Event::Machine(MachineEvent::Crashed { .. } | MachineEvent::Restarted { .. })
+                if !step.is_action =>
+            {
+                described()
+            }
+            _ => return None,
+        })
+    }
+
+    /// Returns the end of a request, which the caller knows to be a read.
+    pub(super) fn of_read(id: OperationId, event: &ClientEvent) -> Option<Self> {
+        let (node, end) = match *event {
+            ClientEvent::RequestAnswered {
+                node,
+                reply: Reply::Value(ref value),
+                ref stale,
+                ..
+            } => (node, ReadEnd::Answered { value: value.clone(), stale: stale.clone() }),
+            ClientEvent::RequestFailed { node, .. } => (node, ReadEnd::Dropped),
+            ClientEvent::RequestUnknown { node, reason, .. } => match reason {
+                UnknownReason::TimedOut => (node, ReadEnd::TimedOut),
+                UnknownReason::Crashed => (node, ReadEnd::Crashed),
+            },
+            _ => return None,
+        };
+        Some(Happening::ReadEnded { id, node, end })
+    }
+
+    /// Returns whether a `later` happening can share a row that starts with this one.
+    pub(super) fn is_like(&self, later: &Self) -> bool {
+        use Happening::{
+            CaughtUp, Discard, ElectionFailed, MessageDrop, OnNode, PreVoteEnded, PreVoteFailed,
+            Retry, Sent, Skipped, Verdict, Violation,
+        };
+        match (self, later) {
+            (Sent { node, is_write: true, .. }, Sent { node: other, is_write: true, .. }) => {
+                node == other
+            }
+            (
+                Retry { node, previous, reason, is_write: true, .. },
+                Retry {
+                    node: other,
+                    previous: its_previous,
+                    reason: its_reason,
+                    is_write: true,
+                    ..
+                },
+            ) => (node, previous, reason) == (other, its_previous, its_reason),
+            (OnNode(text, _), OnNode(other, _)) => text == other,
+            (MessageDrop, MessageDrop)
+            | (Happening::Crash(..), Happening::Crash(..))
+            | (ElectionFailed(_), ElectionFailed(_))
+            | (PreVoteFailed(_), PreVoteFailed(_))
+            | (Skipped(_), Skipped(_)) => true,
+            (Happening::Action(_) | Happening::Reconnect(..), _) => {
+                self.cuts_link().is_some() && self.cuts_link() == later.cuts_link()
+            }
+            (PreVoteEnded { leader, .. }, PreVoteEnded { leader: other, .. }) => leader == other,
+            (Verdict { fate, overturns, .. }, Verdict { fate: next, overturns: other, .. }) => {
+                fate.is_like(next) && overturns == other
+            }
+            (Happening::Effect(_, Effect::OutsideWindow), Happening::Effect(_, effect)) => {
+                *effect == Effect::OutsideWindow
+            }
+            (Violation(name), Violation(other)) => name == other,
+            (
+                Happening::SnapshotAgain { node, has_arrived, .. },
+                Happening::SnapshotAgain { node: other, has_arrived: same, .. },
+            ) => (node, has_arrived) == (other, same),
+            (Discard(_, discard), Discard(_, other)) => discard == other,
+            (Happening::KeepsUp(repair), Happening::KeepsUp(other)) => repair.gap == other.gap,
+            (CaughtUp(repair), CaughtUp(other)) => repair.is_like(other),
+            _ => false,
+        }
+    }
+
+    /// Returns the node that a shared row lists for this happening.
+    pub(super) fn node(&self) -> Option<NodeId> {
+        match *self {
+            Happening::OnNode(_, node)
+            | Happening::Crash(node, _)
+            | Happening::Elected { node, .. }
+            | Happening::SteppedDown(node, _)
+            | Happening::ElectionFailed(node)
+            | Happening::PreVoteFailed(node)
+            | Happening::PreVoteEnded { node, .. }
+            | Happening::FallsBehind(node, _)
+            | Happening::Unsynced(node, _)
+            | Happening::Discard(node, _) => Some(node),
+            _ => self.repair().map(|repair| repair.follower),
+        }
+    }
+
+    pub(super) fn repair(&self) -> Option<&CatchUp> {
+        match self {
+            Happening::CaughtUp(repair) | Happening::KeepsUp(repair) => Some(repair),
+            _ => None,
+        }
+    }
+
+    pub(super) fn operation(&self) -> Option<OperationId> {
+        match *self {
+            Happening::Sent { id, .. }
+            | Happening::Retry { id, .. }
+            | Happening::Verdict { id, .. }
+            | Happening::Skipped(id)
+            | Happening::Repeated { id, .. }
+            | Happening::Effect(id, _)
+            | Happening::ReadEnded { id, .. } => Some(id),
+            _ => None,
+        }
+    }
+
+    pub(super) fn discard(&self) -> Option<&Discard> {
+        match self {
+            Happening::Discard(_, discard) => Some(discard),
+            Happening::CaughtUp(repair) => repair.final_discard(),
+            _ => None,
+        }
+    }
+
+    /// Returns whether it cuts a link, or else restores one. Anything else has `None`.
+    pub(super) fn cuts_link(&self) -> Option<bool> {
+        self.link().map(|(_, is_cut)| is_cut)
+    }
+
+    /// Returns the link that it cuts or restores, and whether it cuts it.
+    pub(super) fn link(&self) -> Option<((NodeId, NodeId), bool)> {
+        let (Happening::Action(event) | Happening::Reconnect(_, event)) = self else {
+            return None;
+        };
+        match **event {
+            Event::Network(NetworkEvent::LinkCut { from, to }) => Some(((from, to), true)),
+            Event::Network(NetworkEvent::LinkRestored { from, to }) => Some(((from, to), false)),
+            _ => None,
+        }
+    }
+
+    /// Returns whether it is an action other than a request.
+    pub(super) fn is_fault_or_repair(&self) -> bool {
+        use Happening::{Action, Crash, Delivery, Heal, Load, MessageDrop, OnNode, Partition};
+        matches!(
+            self,
+            Crash(..)
+                | OnNode(..)
+                | Partition(_)
+                | Heal
+                | Happening::Reconnect(..)
+                | Load(_)
+                | MessageDrop
+                | Delivery { .. }
+                | Action(_)
+        )
+    }
+
+    pub(super) fn is_action(&self) -> bool {
+        self.is_fault_or_repair() || matches!(self, Happening::Sent { .. })
+    }
+
+    /// Returns whether it is the start or the end of a steady write, which has no row of its own.
+    pub(super) fn is_routine(&self, history: &History) -> bool {
+        let request = self.operation().and_then(|id| history.operation(id).request);
+        request.is_some_and(|it| it.is_steady_write())
+            && matches!(
+                self,
+                Happening::Sent { .. }
+                    | Happening::Skipped(_)
+                    | Happening::Verdict { fate: Fate::Never(_), .. }
+                    | Happening::Verdict { fate: Fate::Committed { .. }, overturns: false, .. }
+            )
+    }
+
+    /// Returns whether it is alarming, or a stale read.
+    pub(super) fn is_bad_news(&self) -> bool {
+        self.is_alarming()
+            || matches!(
+                self,
+                Happening::ReadEnded { end: ReadEnd::Answered { stale: Some(_), .. }, .. }
+            )
+    }
+
+    /// Returns whether Raft's guarantees have failed.
+    pub(super) fn is_alarming(&self) -> bool {
+        matches!(self, Happening::Violation(_) | Happening::Verdict { fate: Fate::Revoked(_), .. })
+    }
+}
+
+/// Returns whether all links of `node` were cut before the step has restored one.
+fn was_isolated(step: &Step, node: NodeId, restored: (NodeId, NodeId)) -> bool {
+    let cuts = step.lab.cuts();
+    let links = step.lab.links().into_iter().map(|it| (it.from, it.to));
+    links
+        .filter(|(from, to)| [*from, *to].contains(&node))
+        .all(|it| it == restored || cuts.contains(&it))
+}
+
+/// Only the etcd view shows the commit index of a node that is down.
+fn lost_commit(step: &Step, crash: &Event) -> Option<(Index, Index)> {
+    let Event::Machine(MachineEvent::Crashed { node, was, .. }) = crash else {
+        return None;
+    };
+    let on_disk = step.lab.node_summaries().iter().find(|it| it.id == *node)?.log.committed;
+    let is_shown = step.depth == Depth::Etcd && step.lab.cluster().is_some();
+    (is_shown && on_disk < was.commit).then_some((was.commit, on_disk))
+}
+
+fn text_of(input: &NodeInput) -> Option<Key> {
+    Some(match input {
+        NodeInput::Restart => keys::ROW_RESTART,
+        NodeInput::Pause => keys::ROW_PAUSE,
+        NodeInput::Resume => keys::ROW_RESUME,
+        NodeInput::Campaign => keys::ROW_CAMPAIGN,
+        NodeInput::StallDisk { on: true } => keys::ROW_STALL,
+        NodeInput::StallDisk { on: false } => keys::ROW_RESUME_DISK,
+        NodeInput::LoseDisk => keys::ROW_LOSE_DISK,
+        NodeInput::TakeSnapshot => keys::ROW_SNAPSHOT,
+        _ => return None,
+    })
+}

@@ -1,0 +1,75 @@
+//! Finds the followers that fall behind under steady writes, which no client needs to notice.
+
+use super::waits::{Moment, Wait};
+use crate::happening::Happening;
+use crate::replay::Step;
+use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent};
+use litemap::LiteMap;
+use raft_core::{Index, NodeId, ProgressState, Term};
+use status::exchange::snapshot_index;
+
+/// A follower is behind if it has not acknowledged an entry this long after its commit.
+const LAG_MS: u64 = 1_000;
+
+#[derive(Clone, Default)]
+pub(super) struct Laggards {
+    /// The time of the previous check, with the leader's term and commit index.
+    checked: (u64, Term, Index),
+    /// The followers that kept up then. For any other, a fault or an earlier row is the reason.
+    keeping_up: Vec<NodeId>,
+    /// The term and the index of the last snapshot to each follower that has appended nothing
+    /// since.
+    snapshots: LiteMap<NodeId, (Term, Index)>,
+}
+
+impl Laggards {
+    pub(super) fn read(&mut self, moment: &Moment, happenings: &mut Vec<Happening>) {
+        let (status, now_ms) = (&moment.status, moment.status.lab.now_ms());
+        let Some(leader) = moment.leader() else { return };
+        let can_respond = |id: NodeId| status.node(id).filter(|it| status.can_respond(it, leader));
+        self.keeping_up.retain(|id| can_respond(*id).is_some());
+        let (checked_ms, term, committed) = self.checked;
+        if now_ms < checked_ms + LAG_MS {
+            return;
+        }
+        let kept_up = std::mem::take(&mut self.keeping_up);
+        for row in leader.progress.iter().filter(|it| it.follower != leader.id) {
+            let Some(node) = can_respond(row.follower) else { continue };
+            if row.matched >= committed && row.state == ProgressState::Replicate {
+                self.keeping_up.push(node.id);
+            } else if row.matched < committed && term == leader.term && kept_up.contains(&node.id) {
+                let wait = moment.for_acknowledgement(leader, node, row.matched + 1, checked_ms);
+                // A wait of the usual length is only the last part of an earlier, longer one.
+                let reason = if moment.is_usual(wait) { Wait::Unclear } else { wait };
+                happenings.push(Happening::FallsBehind(node.id, reason));
+            }
+        }
+        self.checked = (now_ms, leader.term, leader.log.committed);
+    }
+
+    pub(super) fn follow_snapshots(&mut self, step: &Step, happenings: &mut Vec<Happening>) {
+        for event in step.events {
+            match event {
+                Event::Log(LogEvent::Appended { node, .. })
+                | Event::Machine(MachineEvent::Crashed { node, .. }) => {
+                    self.snapshots.remove(node);
+                }
+                Event::Network(NetworkEvent::Sent { message }) => {
+                    let Some(index) = snapshot_index(message) else { continue };
+                    let (leader, node) = (message.from, message.to);
+                    let Some(raft) = step.lab.cluster().and_then(|it| it.raft(node)) else {
+                        continue;
+                    };
+                    if let Some((term, previous)) =
+                        self.snapshots.insert(node, (message.term, index))
+                        && term == message.term
+                    {
+                        let has_arrived = raft.log().committed() >= previous;
+                        happenings.push(Happening::SnapshotAgain { leader, node, has_arrived });
+                    }
+                }
+                _ => {}
+            }
+        }
+    }
+}

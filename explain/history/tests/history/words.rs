@@ -1,0 +1,247 @@
+//! Reads every row, reason and result, and the lettered lines of every backoff, as English text.
+//! Checks each node, count and step that they name against the nodes' own logs and events.
+//!
+//! It uses neither `status` nor the history's own record, and fails on a text without a rule. Every
+//! write in its runs has its own text, which the history does not rely on.
+
+mod backoffs;
+mod copies;
+mod duties;
+mod facts;
+mod pattern;
+mod reasons;
+mod record;
+mod results;
+mod rows;
+mod runs;
+
+use crate::history;
+use ::history::{History, Row};
+use cluster::event::{Event, LogEvent};
+use narration::format::Depth;
+use narration::i18n::Locale;
+use narration::rich_text::plain;
+use pattern::{Rules, Said};
+use record::Record;
+use std::collections::{BTreeMap, BTreeSet};
+use test_support::sweep;
+use timeline::Timeline;
+
+/// The number of steps between two at which all texts are read. A new row is read at once,
+/// and the list of requests less often.
+const READING_GAP: usize = 50;
+const MAX_RESULT_WORDS: usize = 40;
+const MAX_RESULT_SENTENCES: usize = 3;
+/// Words of the rules that the random runs of a full sweep must need.
+#[rustfmt::skip]
+const SITUATIONS: [&str; 14] = [
+    "It reached only", "receives nothing from", "responses do not arrive", "loss {#}%", "retries",
+    "skips the copy", "a second time", "stale", "ignores {w}", "The new configuration",
+    "installs the snapshot", "the disk that {n} lost", "is replaced", "The transfer to",
+];
+
+/// Reads the texts of one run.
+struct Reader<'a> {
+    record: &'a Record,
+    history: &'a History,
+    run: Timeline,
+    /// The step at which each row has appeared.
+    row_starts: BTreeMap<usize, usize>,
+    used_rules: BTreeSet<&'static str>,
+    faults: BTreeMap<String, usize>,
+}
+
+impl Reader<'_> {
+    fn fault(&mut self, text: String) {
+        self.faults.entry(text).or_insert(self.run.position());
+    }
+
+    /// Judges one sentence about the steps from `since` to `at`. Returns the writes that it names
+    /// first, to which the next sentence can refer as "it".
+    fn judge(
+        &mut self,
+        tables: &[Rules],
+        text: &str,
+        (since, at): (usize, usize),
+        subject: &[String],
+    ) -> Option<Vec<String>> {
+        let context = Said::new(self.record, since, at, subject);
+        let Some((pattern, check, said)) = pattern::find(tables, text, &context) else {
+            self.fault(format!("no rule for {text:?}"));
+            return None;
+        };
+        self.used_rules.insert(pattern);
+        if !check(&said) {
+            self.fault(format!("false: {text:?}, about {subject:?}"));
+        }
+        said.writes.first().map(|it| it.listed.clone())
+    }
+
+    fn judge_reasons(&mut self, text: &str, subject: &[String]) {
+        for sentence in pattern::sentences(text) {
+            self.judge(&[reasons::RULES], sentence, (0, self.run.position()), subject);
+        }
+    }
+
+    /// Reads the rows that the current step has changed, or `all` of them.
+    fn read_rows(&mut self, all: bool) {
+        let (here, run) = (self.run.position(), self.run.clone());
+        let view = self.history.view(&run, Locale::EN, self.record.depth);
+        let count = self.history.rows_until(here);
+        let changeable = self.row_starts.len().saturating_sub(8);
+        let rows = view.rows(if all { 0 } else { changeable }..count, here);
+        if !rows.is_sorted_by_key(|(_, row)| row.position) {
+            self.fault("the rows are out of order".into());
+        }
+        let mut told = Vec::new();
+        for (number, Row { position, text, reason, target, .. }) in rows {
+            let since = *self.row_starts.entry(number).or_insert(here);
+            if position == here || all && reason.is_some() {
+                let subject = self.judge(&[rows::RULES], &text, (since, position), &[]);
+                let mut subject = subject.unwrap_or_default();
+                for sentence in pattern::sentences(&reason.unwrap_or_default()) {
+                    let tables = [rows::REASONS, reasons::RULES];
+                    let is_of_row = pattern::has_rule(rows::REASONS, sentence, self.record);
+                    let steps = if is_of_row { (since, position) } else { (0, here) };
+                    subject = self.judge(&tables, sentence, steps, &subject).unwrap_or(subject);
+                }
+            }
+            let backs_off = |it: &Event| matches!(it, Event::Log(LogEvent::RejectHandled { .. }));
+            if target != position && !self.record.events(target).iter().any(backs_off) {
+                self.fault(format!("{text:?} leads to step {target}, which has no backoff"));
+            }
+            if position == here {
+                told.push(text);
+            }
+        }
+        if self.row_starts.len() != count {
+            self.fault("a row has no text".into());
+        }
+        for words in duties::of_step(self.record, here) {
+            if !told.iter().any(|text| pattern::singular(text).contains(words)) {
+                self.fault(format!("no row has {words:?}, but there are {told:?}"));
+            }
+        }
+    }
+
+    /// Reads the fate and the reason of each write, as the list of requests shows them.
+    fn read_requests(&mut self) {
+        let (here, run) = (self.run.position(), self.run.clone());
+        let view = self.history.view(&run, Locale::EN, self.record.depth);
+        for id in 0..self.history.operations_until(here) {
+            let subject = [pattern::without_isolates(&view.names_text(&[id]))];
+            if let Some(fate) = view.fate_text(&[id]) {
+                self.judge(&[reasons::FATES], &fate, (0, here), &subject);
+                self.judge_reasons(&view.reason_text(&[id]).unwrap_or_default(), &subject);
+            }
+        }
+    }
+
+    fn read_result(&mut self) {
+        let (here, run) = (self.run.position(), self.run.clone());
+        let since = self.history.experiment_start(here);
+        let result = |locale| self.history.view(&run, locale, self.record.depth).conclusion(since);
+        let text = |locale| {
+            let result = result(locale);
+            result.map_or(String::new(), |it| {
+                format!("{} {}", plain(&it.headline), plain(&it.explanation))
+            })
+        };
+        let (english, chinese) = (text(Locale::EN), text(Locale::ZH));
+        if english.split_whitespace().count() > MAX_RESULT_WORDS
+            || pattern::sentences(&english).count() > MAX_RESULT_SENTENCES
+            || english.is_empty() != chinese.is_empty()
+        {
+            self.fault(format!("wrong length: {english:?}, {chinese:?}"));
+        }
+        if let Some(fault) = duties::of_result(self.record, since, here, &english) {
+            self.fault(format!("{fault}: {english:?}"));
+        }
+        let mut subject = Vec::new();
+        for sentence in pattern::sentences(&english) {
+            let is_reason = !pattern::has_rule(results::RULES, sentence, self.record);
+            let since = if is_reason { 0 } else { since };
+            let named =
+                self.judge(&[results::RULES, reasons::RULES], sentence, (since, here), &subject);
+            subject = named.unwrap_or(subject);
+        }
+    }
+
+    fn read_backoff(&mut self) {
+        let here = self.run.position();
+        for line in backoffs::lines(&self.run, self.record.depth) {
+            for sentence in pattern::sentences(&line) {
+                self.judge(&[backoffs::RULES], sentence, (0, here), &[]);
+            }
+        }
+    }
+}
+
+/// Reads all texts of a run, and returns the rules that have judged them.
+pub(crate) fn assert_true(name: &str, run: &Timeline, depth: Depth) -> BTreeSet<&'static str> {
+    let (record, history) = (&Record::of(run, depth), &history(run, depth));
+    let (row_starts, used_rules, faults) = Default::default();
+    let mut reader = Reader { record, history, run: run.clone(), row_starts, used_rules, faults };
+    reader.run.seek(0);
+    while reader.run.position() < run.len() && reader.run.step() {
+        let here = reader.run.position();
+        let is_thorough = here.is_multiple_of(READING_GAP) || here == run.len();
+        reader.read_rows(is_thorough);
+        reader.read_backoff();
+        if here.is_multiple_of(4 * READING_GAP) || here == run.len() {
+            reader.read_requests();
+        }
+        if is_thorough || record.has_alarm(here) {
+            reader.read_result();
+        }
+    }
+    let mut faults = Vec::from_iter(reader.faults.iter().map(|(text, at)| (at, text)));
+    faults.sort();
+    let lines = String::from_iter(
+        faults.iter().take(8).map(|(at, text)| format!("\n{name}, {depth:?}, step {at}: {text}")),
+    );
+    assert!(faults.is_empty(), "{lines}");
+    reader.used_rules
+}
+
+#[test]
+fn every_row_reason_and_result_is_true_at_its_step() {
+    let of_seeds = sweep::map(sweep::seeds(60), |seed| {
+        let depth = if seed % 5 == 0 { Depth::Paper } else { Depth::Etcd };
+        assert_true(&format!("seed {seed}"), &runs::random(seed), depth)
+    });
+    let used = BTreeSet::from_iter(of_seeds.into_iter().flatten());
+    for words in SITUATIONS {
+        assert!(
+            !sweep::is_full() || used.iter().any(|it| it.contains(words)),
+            "no run has {words:?}"
+        );
+    }
+}
+
+#[test]
+fn the_texts_of_the_known_cases_are_true() {
+    let cases = BTreeMap::from_iter(crate::cases());
+    sweep::for_each(cases.keys(), |name| drop(assert_true(name, &cases[name], Depth::Etcd)));
+}
+
+#[test]
+fn the_oracle_notices_false_texts_and_unknown_ones() {
+    let cases = BTreeMap::from_iter(crate::cases());
+    let faults = |case: &str, text: &str| {
+        let run = cases[case].clone();
+        let (record, history) = (&Record::of(&run, Depth::Etcd), &history(&run, Depth::Etcd));
+        let (row_starts, used_rules, faults) = Default::default();
+        let mut reader = Reader { record, history, run, row_starts, used_rules, faults };
+        let tables = [results::RULES, reasons::RULES];
+        reader.judge(&tables, text, (0, reader.run.len()), &["x=1".into()]);
+        reader.faults.len()
+    };
+    assert_eq!(faults("write-to-a-stale-leader", "It reached only n1, n2"), 0);
+    assert_eq!(faults("write-to-a-stale-leader", "It reached only n1"), 1);
+    assert_eq!(faults("follower-of-a-stale-leader", "n2 has caught up"), 1);
+    assert_eq!(faults("wiped-write", "All is well"), 1);
+    let run = &cases["acknowledged-write-is-lost"];
+    let quiet = "All quiet: every running member has every entry.";
+    assert!(duties::of_result(&Record::of(run, Depth::Etcd), 0, run.len(), quiet).is_some());
+}

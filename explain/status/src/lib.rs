@@ -1,0 +1,103 @@
+//! The one definition of each basic fact about a cluster: which node works, who can reach whom, who
+//! has a quorum, who has caught up, when the cluster is at rest, and which case a backoff is.
+//! Those that need only nodes and links come from `cluster::facts`.
+//!
+//! Oracles must not use it.
+#![allow(missing_docs, reason = "a name that explains itself needs no comment")]
+#![forbid(unsafe_code)]
+
+mod backoff;
+mod election;
+pub mod exchange;
+mod quorum;
+mod rest;
+
+pub use backoff::BackoffCase;
+pub use cluster::facts::*;
+pub use election::{SplitVote, awaits_own_vote};
+pub use quorum::{Half, VoterCount, majority, voters};
+
+use cluster::Cluster;
+use cluster::event::Violation;
+use cluster::view::{NodeView, RequestView};
+use raft_core::NodeId;
+use timeline::lab::Lab;
+
+/// The nodes and links of a cluster at one step.
+pub struct Status<'a> {
+    pub lab: &'a Lab,
+    pub nodes: Vec<NodeView>,
+    pub links: Links,
+}
+
+impl<'a> Status<'a> {
+    /// Leaves out the nodes' inboxes and outboxes, which can be long.
+    pub fn of(lab: &'a Lab) -> Self {
+        Status { lab, nodes: lab.node_summaries(), links: Links::of(&lab.links()) }
+    }
+
+    /// Includes the nodes' inboxes and outboxes.
+    pub fn with_messages(lab: &'a Lab) -> Self {
+        let nodes = match lab.cluster() {
+            Some(cluster) => cluster.node_summaries_with_messages(),
+            None => lab.node_summaries(),
+        };
+        Status { lab, nodes, links: Links::of(&lab.links()) }
+    }
+
+    pub fn node(&self, id: NodeId) -> Option<&NodeView> {
+        self.nodes.iter().find(|node| node.id == id)
+    }
+
+    pub fn node_ids_where(&self, test: &dyn Fn(&NodeView) -> bool) -> Vec<NodeId> {
+        let nodes = self.nodes.iter().filter(|node| test(node));
+        nodes.map(|node| node.id).collect()
+    }
+
+    /// Returns the running leader with the highest term, unless a later term has had a leader. That
+    /// one can have crashed, and its entries still count.
+    pub fn latest_leader(&self) -> Option<&NodeView> {
+        let leader = leader(&self.nodes)?;
+        let Some(cluster) = self.lab.cluster() else {
+            return Some(leader);
+        };
+        let highest_term = self.nodes.iter().map(|node| node.term).max()?;
+        let ledger = cluster.checker().ledger();
+        let is_stale = (leader.term + 1..=highest_term).any(|it| ledger.leader_of(it).is_some());
+        (!is_stale).then_some(leader)
+    }
+}
+
+/// Returns whether a link loses every message, and healing the network would change that. It does
+/// not change the loss rate with which the cluster has started.
+pub fn has_cut_to_heal(lab: &Lab) -> bool {
+    !lab.network_faults().is_empty() && !Links::of(&lab.links()).cuts.is_empty()
+}
+
+/// Returns whether Raft's guarantees hold: no rule was ever disabled, no disk was lost, and no
+/// invariant was violated.
+pub fn guarantees_hold(lab: &Lab) -> bool {
+    let was_modified = lab.cluster().is_some_and(Cluster::was_modified);
+    !was_modified && lab.nodes_without_disk().is_empty() && lab.violations().is_empty()
+}
+
+/// Returns the nodes whose fsyncs can take longer than the cluster's usual ones.
+pub fn slow_disks(lab: &Lab) -> Vec<NodeId> {
+    let Some(cluster) = lab.cluster() else {
+        return Vec::new();
+    };
+    let (_, usual_ms) = cluster.config().fsync_ms;
+    let fsyncs = (1..).map_while(|id| Some((id, cluster.fsync_ms(id)?)));
+    fsyncs.filter(|(_, (_, longest_ms))| *longest_ms > usual_ms).map(|(id, _)| id).collect()
+}
+
+/// Returns whether a client is sending steady writes.
+pub fn has_load(lab: &Lab) -> bool {
+    lab.cluster().is_some_and(|it| it.load().is_some())
+}
+
+/// Returns whether a violation of linearizability names a request.
+pub fn is_named_by_violation(violations: &[Violation], request: &RequestView) -> bool {
+    let prefix = format!("request {} (", request.id.0);
+    violations.iter().any(|violation| violation.evidence.starts_with(&prefix))
+}

@@ -1,0 +1,8 @@
+//! Plays copies of a cluster, to find out what would happen: which inputs cause a [rejection], and
+//! how a backoff would go under the other probe [strategies].
+#![allow(missing_docs, reason = "a name that explains itself needs no comment")]
+#![forbid(unsafe_code)]
+
+pub mod rehearsal;
+pub mod rejection;
+pub mod strategies;
