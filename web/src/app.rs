@@ -17,7 +17,7 @@ mod unload;
 
 use crate::animation::VirtualClock;
 use crate::clock::Clock;
-use crate::components::deferred::Redraw;
+use crate::components::widgets::deferred::Redraw;
 use crate::crash_report;
 use crate::effects::dropped::Dropped;
 use crate::effects::focus_keeper::FocusKeeper;
@@ -41,8 +41,8 @@ use model::store::Store;
 use model::store::base::options::Options;
 use model::store::base::prefs::{Motion, Prefs};
 use model::store::storage::{progress, saved_runs};
-use model::view_model::header;
 use model::view_model::log_diagram::log_diagram;
+use model::view_model::page::header;
 use model::{assets, keyboard};
 use pending_fetch::PendingFetch;
 use redraw_throttle::RedrawThrottle;

@@ -6,7 +6,9 @@ use crate::effects::{self, files, image, packager};
 use gloo_timers::callback::Timeout;
 use model::action::{Export, Time, View};
 use model::i18n::{Key, keys};
-use model::view_model::{lesson, share, text};
+use model::view_model::learn::lesson;
+use model::view_model::share;
+use model::view_model::share::text;
 use web_sys::Element;
 use yew::Context;
 

@@ -1,10 +1,10 @@
 //! Advances playback and background work in each animation frame.
 
 use super::{App, Msg};
-use crate::components::deferred::Redraw;
+use crate::components::widgets::deferred::Redraw;
 use model::action::Time;
 use model::store::Store;
-use model::view_model::network_diagram::movement;
+use model::view_model::network::drawing::movement;
 use yew::Context;
 
 /// How long background work may delay a frame.

@@ -1,7 +1,7 @@
 //! Prints a lecture. The component builds one page at a time, renders all of them out of sight, and
 //! opens the browser's print dialog. Unmounting it cancels that.
 use super::slide_export::Job;
-use crate::components::handout::page;
+use crate::components::share::handout::page;
 use crate::effects::print;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;

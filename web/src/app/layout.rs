@@ -17,20 +17,24 @@ mod side_panel;
 mod source;
 mod toolbar;
 
-use crate::components::button::{Button, on_click};
-use crate::components::deferred::{Part, Redraw};
-use crate::components::focus::{Reveal, RevealLane, RevealTarget};
-use crate::components::handlers::filter_map_event;
-use crate::components::inside;
-use crate::components::legend::LegendLink;
-use crate::components::live_region::LiveRegion;
-use crate::components::marker_actions::MarkerActions;
-use crate::components::measured::Measured;
-use crate::components::memo::memo;
-use crate::components::node_menu::{self, NodeMenu};
-use crate::components::props::Props;
-use crate::components::restore_progress::restore_progress;
-use crate::components::{field_row, header, log_diagram, node, notices, puzzle, start, undo};
+use crate::components::inspect::field_row;
+use crate::components::inspect::inside;
+use crate::components::log_diagram;
+use crate::components::log_diagram::legend::LegendLink;
+use crate::components::log_diagram::marker_actions::MarkerActions;
+use crate::components::menu::puzzle;
+use crate::components::page::live_region::LiveRegion;
+use crate::components::page::restore_progress::restore_progress;
+use crate::components::page::{header, notices, start};
+use crate::components::toolbar::node_menu::{self, NodeMenu};
+use crate::components::toolbar::{node, undo};
+use crate::components::widgets::button::{Button, on_click};
+use crate::components::widgets::deferred::{Part, Redraw};
+use crate::components::widgets::focus::{Reveal, RevealLane, RevealTarget};
+use crate::components::widgets::handlers::filter_map_event;
+use crate::components::widgets::measured::Measured;
+use crate::components::widgets::memo::memo;
+use crate::components::widgets::props::Props;
 use crate::effects::dropped::Dropped;
 use crate::effects::{self};
 use diagram::DiagramVm;
@@ -41,11 +45,12 @@ use model::store::Store;
 use model::store::base::prefs::Depth;
 use model::store::screen::network::NetworkPlace;
 use model::store::screen::sizes::MeasuredPane;
-use model::view_model::inside::InsideVm;
-use model::view_model::lesson::{self, CardVm};
+use model::view_model;
+use model::view_model::inspect::inside::InsideVm;
+use model::view_model::inspect::progress::states::told_follower;
+use model::view_model::learn::lesson::{self, CardVm};
 use model::view_model::narration::NarrationVm;
-use model::view_model::progress::states::told_follower;
-use model::view_model::{self, announcement};
+use model::view_model::page::announcement;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -92,11 +97,11 @@ pub(crate) fn render(
         redraw,
     };
     let topics = announcement::topics(store, layout.card.as_deref(), &layout.narration);
-    let title = view_model::header::title(store.scene(), &store.study);
+    let title = view_model::page::header::title(store.scene(), &store.study);
     let (scene, screen) = (store.scene(), store.screen());
-    let menu = view_model::node::node_menu(scene, screen, &store.selection, &store.client);
-    let open_menu =
-        view_model::node::offers_menu(screen).then(|| filter_map_event(dispatch, node_menu::open));
+    let menu = view_model::toolbar::node::node_menu(scene, screen, &store.selection, &store.client);
+    let open_menu = view_model::toolbar::node::offers_menu(screen)
+        .then(|| filter_map_event(dispatch, node_menu::open));
     let (drop, drag_over) = drop_handlers(&dropped);
     html! {
         <div ref={root} class={layout.classes()} ondrop={drop} oncontextmenu={open_menu} ondragover={drag_over} data-theme={prefs.theme.as_str()} data-lanes={layout.lane_count().to_string()} lang={prefs.locale.lang()}
@@ -205,7 +210,7 @@ impl Layout<'_> {
             PageLayout::Embed => self.embedded(),
             PageLayout::Full => html! {
                 <>
-                    { memo(self.props(view_model::header::header(self.store.scene(), &self.store.study, &self.store.view)), header::header) }
+                    { memo(self.props(view_model::page::header::header(self.store.scene(), &self.store.study, &self.store.view)), header::header) }
                     if self.store.view.panel == Some(Panel::Library) {
                         { self.library() }
                     } else {
@@ -240,7 +245,7 @@ impl Layout<'_> {
         let subject = RevealTarget::SidePanel {
             panel: view.panel,
             is_told_by_marks: self.store.run.origin.telling.is_told_by_marks,
-            is_start_page: view_model::start::start(
+            is_start_page: view_model::page::start::start(
                 self.store.scene(),
                 self.store.screen(),
                 &self.store.study,
@@ -252,13 +257,16 @@ impl Layout<'_> {
     }
 
     fn disabled_rules_warning(&self) -> Html {
-        let warning = view_model::settings::disabled_rules_warning(self.store.scene());
+        let warning = view_model::menu::settings::disabled_rules_warning(self.store.scene());
         header::disabled_rules_warning(warning.as_deref(), self.locale)
     }
 
     fn impossible_logs_warning(&self) -> Html {
-        let warning =
-            view_model::puzzle::warning(self.store.scene(), &self.store.study, &self.store.view);
+        let warning = view_model::menu::puzzle::warning(
+            self.store.scene(),
+            &self.store.study,
+            &self.store.view,
+        );
         warning.map_or_else(Html::default, |vm| puzzle::warning(vm, self.locale))
     }
 
@@ -274,21 +282,21 @@ impl Layout<'_> {
     }
 
     fn notices(&self) -> Html {
-        let vm = view_model::notices::notices(self.store.scene(), &self.store.view);
+        let vm = view_model::page::notices::notices(self.store.scene(), &self.store.view);
         memo(self.props(vm), notices::notices)
     }
 
     /// Renders the selected node and its commands.
     fn node(&self) -> Html {
         memo(
-            self.props(view_model::node::node(self.store.scene(), self.store.screen())),
+            self.props(view_model::toolbar::node::node(self.store.scene(), self.store.screen())),
             node::node,
         )
     }
 
     /// Renders Undo, if the run accepts input.
     fn undo(&self) -> Html {
-        let vm = view_model::undo::undo(self.store);
+        let vm = view_model::toolbar::undo::undo(self.store);
         vm.map(|vm| memo(self.props(vm), undo::undo)).unwrap_or_default()
     }
 
@@ -336,14 +344,14 @@ impl Layout<'_> {
             <Measured pane={MeasuredPane::Logs} class="logs-pane" scrolls={self.logs.scrolls} dispatch={self.dispatch.clone()}>
                 { self.redraw.part(Part::State, memo((self.shared_props(&self.logs), self.redraw), |(props, redraw)| log_diagram::pane(props, *redraw))) }
                 if let Some(area) = self.logs.legend_link { <LegendLink ..self.props((area, self.logs.scale)) /> }
-                if let Some(vm) = view_model::message::marker_actions(self.store, &self.logs) { <MarkerActions ..self.props(vm) /> }
+                if let Some(vm) = view_model::network::messages::marker_actions(self.store, &self.logs) { <MarkerActions ..self.props(vm) /> }
                 if self.logs.scrolls { <RevealLane nodes={self.lanes_to_reveal()} height={self.store.view.sizes.logs.height} /> }
             </Measured>
         }
     }
 
     fn inside_in_place_of_logs(&self) -> Option<InsideVm> {
-        view_model::inside::in_place_of_logs(
+        view_model::inspect::inside::in_place_of_logs(
             self.store.scene(),
             self.store.screen(),
             &self.store.playback,
@@ -363,7 +371,8 @@ impl Layout<'_> {
 
     /// Renders the row of the field that the card names.
     fn field_row(&self) -> Option<Html> {
-        let vm = view_model::node_tree::field_row(self.store.scene(), self.store.screen())?;
+        let vm =
+            view_model::inspect::node_tree::field_row(self.store.scene(), self.store.screen())?;
         Some(memo(vm, field_row::field_row))
     }
 
@@ -373,7 +382,7 @@ impl Layout<'_> {
             return None;
         }
         let store = self.store;
-        let vm = view_model::start::start(
+        let vm = view_model::page::start::start(
             store.scene(),
             store.screen(),
             &store.study,
@@ -424,7 +433,11 @@ mod tests {
                             Callback::noop(),
                         );
                     }
-                    view_model::text::describe_state(store.scene(), &store.study, &store.view);
+                    view_model::share::text::describe_state(
+                        store.scene(),
+                        &store.study,
+                        &store.view,
+                    );
                 }
             }
             assert!(store.run.timeline.len() > 100);

@@ -13,7 +13,7 @@ use model::assets;
 use model::effect::Effect;
 use model::i18n::keys;
 use model::slide_export::Slides;
-use model::view_model::speaker::{self, SpeakerVm};
+use model::view_model::lecture::speaker::{self, SpeakerVm};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;

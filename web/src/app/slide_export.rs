@@ -1,6 +1,6 @@
 //! Exports pictures for slides. The component draws one picture at a time, and then downloads the
 //! archive. Unmounting it cancels the export.
-use crate::components::slides::stage;
+use crate::components::share::slides::stage;
 use crate::effects::{files, image, lessons, packager};
 use gloo_timers::callback::Timeout;
 use js_sys::Array;

@@ -2,15 +2,15 @@
 mod setting;
 mod strategies;
 
-use super::button::on_click;
-use super::picker::{Picker, picker};
+use crate::components::widgets::button::on_click;
+use crate::components::widgets::picker::{Picker, picker};
 use diagram::style::hue_class;
 use model::i18n::{args, keys};
 use model::view_model::compare::mini_log::{MAX_COLUMNS, MiniCellVm, MiniLogVm};
 use model::view_model::compare::{BranchVm, CompareVm};
 use yew::prelude::*;
 
-type Props = super::props::Props<CompareVm>;
+type Props = crate::components::widgets::props::Props<CompareVm>;
 
 /// Renders the comparison panel.
 pub(crate) fn panel(props: &Props) -> Html {

@@ -1,20 +1,23 @@
 //! Tests of the markup of the diagrams.
-use super::network_diagram::NetworkDiagram;
 use super::panel_tests::markup;
+use crate::components::network::drawing::NetworkDiagram;
+use ::timeline::{Stop, Timeline};
 use diagram::context::DiagramContext;
 use diagram::fixture::{cluster_with_proposal, elected_cluster, figure_7, overlaps};
 use model::i18n::Locale;
 use model::store::screen::sizes::Size;
-use model::view_model::timeline_pane;
+use model::view_model::playback::timeline;
 use script::{self, OpenOptions};
 use test_support::corpus;
-use timeline::{Stop, Timeline};
 use yew::html;
 
 async fn logs_markup(run: &Timeline) -> String {
     let vm =
         diagram::from_context(&DiagramContext::of_run(run), diagram::PaneSize::new(756.0, 640.0));
-    markup(vm, |props| super::log_diagram::pane(props, super::deferred::Redraw::AtOnce)).await
+    markup(vm, |props| {
+        super::log_diagram::pane(props, crate::components::widgets::deferred::Redraw::AtOnce)
+    })
+    .await
 }
 
 async fn diagrams_markup(run: &Timeline) -> String {
@@ -22,13 +25,9 @@ async fn diagrams_markup(run: &Timeline) -> String {
     assert_eq!(overlaps::faults_of_network(&vm), [""; 0]);
     let network_diagram =
         markup(vm, |props| html! { <NetworkDiagram ..props.with_vm(&props.vm) /> }).await;
-    let vm = timeline_pane::from_timeline(
-        run,
-        (900, 92),
-        Locale::EN,
-        timeline_pane::TimelineOptions::default(),
-    );
-    let timeline = markup(vm, super::timeline_pane::pane).await;
+    let vm =
+        timeline::from_timeline(run, (900, 92), Locale::EN, timeline::TimelineOptions::default());
+    let timeline = markup(vm, crate::components::playback::timeline::pane).await;
     format!("{}{network_diagram}{timeline}", logs_markup(run).await)
 }
 

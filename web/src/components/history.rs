@@ -1,11 +1,12 @@
 //! The History tab. It is not a live region, so it does not interrupt a screen reader.
 
-use super::button::on_click;
-use super::chart;
-use super::focus::focus_without_scrolling;
-use super::measured::keep_fitted;
-use super::segmented_control::segmented_control;
-use super::size_observer::SizeObserver;
+pub(crate) mod chart;
+
+use crate::components::widgets::button::on_click;
+use crate::components::widgets::focus::focus_without_scrolling;
+use crate::components::widgets::measured::keep_fitted;
+use crate::components::widgets::segmented_control::segmented_control;
+use crate::components::widgets::size_observer::SizeObserver;
 use diagram::style::{Tone, hue_class};
 use model::action::{Action, Time};
 use model::i18n::{Key, Locale, keys};
@@ -15,7 +16,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-type Props = super::props::Props<HistoryVm>;
+type Props = crate::components::widgets::props::Props<HistoryVm>;
 
 /// The selector of the row that the list keeps in view.
 const FOLLOWED: &str = ".is-followed";
@@ -93,7 +94,7 @@ pub(super) fn tally(counts: &[(Tone, String)], locale: Locale) -> Html {
 
 /// Renders the newest rows that fit as a whole. It never scrolls.
 #[component]
-pub(super) fn RecentRows(props: &super::props::Props<RecentVm>) -> Html {
+pub(super) fn RecentRows(props: &crate::components::widgets::props::Props<RecentVm>) -> Html {
     let (rows, pane) = (&props.vm.rows, use_node_ref());
     use_effect_with(props.vm.rows.clone(), {
         let pane = pane.clone();
@@ -140,7 +141,11 @@ fn more(props: &Props, label: Key, action: &Option<Action>) -> Html {
 }
 
 /// Only one row is in the tab order, and the arrow keys lead to the others.
-fn row<T: PartialEq>(props: &super::props::Props<T>, vm: &RowVm, is_tab_stop: bool) -> Html {
+fn row<T: PartialEq>(
+    props: &crate::components::widgets::props::Props<T>,
+    vm: &RowVm,
+    is_tab_stop: bool,
+) -> Html {
     let class = classes!(
         "history-row",
         vm.tone.class(),

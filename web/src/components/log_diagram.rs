@@ -1,20 +1,23 @@
 //! The logs pane: a ruler, a lane for each node, what spans the lanes, and a table for screen
 //! readers.
 pub(crate) mod drawing;
+pub(crate) mod hatches;
 mod lane;
+pub(crate) mod legend;
+pub(crate) mod marker_actions;
+pub(crate) mod message_layer;
 pub(super) mod pointer;
 mod text;
 
-use super::deferred::{Part, Redraw};
-use super::gliding_nodes::GlidingNodes;
-use super::handlers::{filter_map_event, on_hover};
-use super::hatches;
-use super::memo::{keyed, memo};
-use super::message_layer::MessageLayer;
-use super::props::Props;
-use super::px::px;
+use crate::components::network::gliding_nodes::GlidingNodes;
+use crate::components::widgets::deferred::{Part, Redraw};
+use crate::components::widgets::handlers::{filter_map_event, on_hover};
+use crate::components::widgets::memo::{keyed, memo};
+use crate::components::widgets::props::Props;
+use crate::components::widgets::px::px;
 use diagram::{DiagramVm, Drawing, LaneVm, Point, Rect, RingVm};
 use drawing::{Canvas, canvas, svg};
+use message_layer::MessageLayer;
 use model::action::{Action, Select, Time};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

@@ -1,12 +1,18 @@
 //! The menu panel (`⋯`), with the options of the current run, the appearance of the page, and links
 //! to the less common panels.
 
-use super::button::{Button, on_click};
-use super::picker::{Picker, picker};
-use super::playback_controls::predict_toggle;
-use super::props::Props;
-use super::segmented_control::segmented_control;
-use super::typed_field::{Target, TypedField};
+pub(crate) mod puzzle;
+pub(crate) mod script;
+pub(crate) mod settings;
+pub(crate) mod shortcuts;
+pub(crate) mod trace;
+
+use crate::components::playback::controls::predict_toggle;
+use crate::components::widgets::button::{Button, on_click};
+use crate::components::widgets::picker::{Picker, picker};
+use crate::components::widgets::props::Props;
+use crate::components::widgets::segmented_control::segmented_control;
+use crate::components::widgets::typed_field::{Target, TypedField};
 use model::action::{Action, Panel, Run, View};
 use model::i18n::{Key, Locale, keys};
 use model::view_model::menu::{MenuVm, manual_page};

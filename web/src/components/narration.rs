@@ -1,12 +1,14 @@
 //! The narration: the headline with its explanation and suggestion, and the network faults.
 
-use super::button::Button;
-use super::rich_text::rich_text;
+pub(crate) mod story_box;
+
+use crate::components::widgets::button::Button;
+use crate::components::widgets::rich_text::rich_text;
 use model::action::{Action, Code, Command, Direction, Run, Time, View};
 use model::i18n::{Locale, keys};
 use model::store::base::prefs::Tab;
-use model::view_model::embed::split_sentences;
 use model::view_model::narration::{NarrationVm, Offer};
+use model::view_model::page::embed::split_sentences;
 use model::view_model::rich_text::{Segment, plain};
 use yew::prelude::*;
 

@@ -1,16 +1,19 @@
 //! What is below the drawing of the network: the lists of its tab, and the panels that edit it.
+pub(crate) mod drawing;
+pub(super) mod gliding_nodes;
 mod links;
+pub(crate) mod messages;
+pub(super) mod route;
 
-use super::button::{Button, on_click};
 use super::history::{RecentRows, tally};
-use super::memo::memo;
-use super::messages;
-use super::props::Props;
-use super::segmented_control::segmented_control;
+use crate::components::widgets::button::{Button, on_click};
+use crate::components::widgets::memo::memo;
+use crate::components::widgets::props::Props;
+use crate::components::widgets::segmented_control::segmented_control;
 use model::action::Command;
 use model::i18n::keys;
 use model::view_model::network::{LinksVm, ListVm, NetworkTabVm};
-use model::view_model::partition::{PartitionVm, SideVm};
+use model::view_model::toolbar::partition::{PartitionVm, SideVm};
 use yew::prelude::*;
 
 /// Renders the lists of the Network tab with their switch.

@@ -1,18 +1,21 @@
 //! The panel for sharing the current position or lecture.
-use super::button::{Button, on_click};
-use super::handlers::input_value;
-use super::segmented_control::segmented_control;
-use super::slides;
+
+pub(crate) mod handout;
+pub(crate) mod slides;
+
+use crate::components::widgets::button::{Button, on_click};
+use crate::components::widgets::handlers::input_value;
+use crate::components::widgets::segmented_control::segmented_control;
 use crate::effects::packager;
 use model::action::{Addition, Export, Lecture, ShareFormat, View};
 use model::i18n::{Key, Locale, keys};
 use model::keyboard;
-use model::view_model::lesson::OfferVm;
+use model::view_model::learn::lesson::OfferVm;
 use model::view_model::menu::manual_page;
 use model::view_model::share::{QrCodeVm, ShareVm, SnippetVm, package_size};
 use yew::prelude::*;
 
-type Props = super::props::Props<ShareVm>;
+type Props = crate::components::widgets::props::Props<ShareVm>;
 
 const MARKUP: [ShareFormat; 4] = [
     ShareFormat::Iframe,

@@ -1,5 +1,5 @@
 //! Downloads files and copies text to the clipboard.
-use crate::components::focus::focus_without_scrolling;
+use crate::components::widgets::focus::focus_without_scrolling;
 use gloo_timers::callback::Timeout;
 use js_sys::Reflect;
 use wasm_bindgen::JsCast;

@@ -2,7 +2,7 @@
 //! would drop it to `<body>`, where a keyboard user has lost their place and an embed gets no keys.
 
 use super::pointer_focus::PointerFocus;
-use crate::components::focus::{focus_without_scrolling, focused_element};
+use crate::components::widgets::focus::{focus_without_scrolling, focused_element};
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
 use std::cell::RefCell;

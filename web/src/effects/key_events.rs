@@ -1,7 +1,7 @@
 //! Listens for key presses, dispatches their actions, and manages the focus so that shortcuts keep
 //! working.
 
-use crate::components::focus::focus_without_scrolling;
+use crate::components::widgets::focus::focus_without_scrolling;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use model::action::Action;
 use model::keyboard::{self, Focus, Modifiers};

@@ -2,7 +2,7 @@
 //! control that is activated by keyboard keeps the focus.
 
 use super::key_events::is_text_input;
-use crate::components::focus::focus_without_scrolling;
+use crate::components::widgets::focus::focus_without_scrolling;
 use gloo_events::{EventListener, EventListenerOptions};
 use std::cell::Cell;
 use std::rc::Rc;

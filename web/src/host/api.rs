@@ -4,7 +4,7 @@ use model::action::Time;
 use model::store::Store;
 use model::store::base::notice;
 use model::store::base::options::Start;
-use model::view_model::text;
+use model::view_model::share::text;
 use serde::Serialize;
 use timeline::Stop;
 

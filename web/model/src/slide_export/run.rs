@@ -8,7 +8,7 @@ use crate::store::lectures::settled_position;
 use crate::store::run::RunState;
 use crate::store::screen::presentation::Presentation;
 use crate::store::screen::slides::{MAX_PICTURES, Status};
-use crate::view_model::puzzle;
+use crate::view_model::menu::puzzle;
 use crate::view_model::share::slides::step_picture;
 use std::ops::RangeInclusive;
 

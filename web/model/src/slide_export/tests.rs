@@ -12,7 +12,7 @@ use crate::store::screen::sizes::{MeasuredPane, Size};
 use crate::store::screen::slides::{MAX_PICTURES, SlidesAction};
 use crate::store::study::lesson::LessonFiles;
 use crate::store::study::path;
-use crate::view_model::inside;
+use crate::view_model::inspect::inside;
 use crate::view_model::lecture::form::LONG_TEXT;
 use crate::view_model::narration;
 use crate::view_model::share::handout::PageContent;

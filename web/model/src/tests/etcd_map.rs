@@ -4,7 +4,7 @@ use crate::action::{Table, Time};
 use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::base::prefs::Tab;
-use crate::view_model::node_tree::node_tree;
+use crate::view_model::inspect::node_tree::node_tree;
 use causes::calls::{Channel, call_name};
 use causes::tables;
 use etcd_map::catalogue::{self, PARTS};

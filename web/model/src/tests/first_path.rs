@@ -174,7 +174,8 @@ fn the_header_names_the_path_in_every_lesson_and_in_the_exam() {
     follow(Locale::EN, |store, index| {
         let expected = format!("Raft in an hour {}/{count}", index + 1);
         assert_eq!(
-            crate::view_model::header::header(store.scene(), &store.study, &store.view).subtitle,
+            crate::view_model::page::header::header(store.scene(), &store.study, &store.view)
+                .subtitle,
             expected
         );
     });

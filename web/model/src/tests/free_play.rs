@@ -3,7 +3,7 @@
 
 use crate::action::{Command, StartAction, Time};
 use crate::store::Store;
-use crate::view_model::calls::{TreeSize, calls};
+use crate::view_model::inspect::calls::{TreeSize, calls};
 use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::narration::{NarrationVm, Offer, narration};
 use crate::view_model::rich_text::plain;

@@ -1,8 +1,8 @@
 //! Test fixtures: real runs at known positions, and the text of some panels.
-use super::search::{self, SearchVm};
-use super::why;
 use crate::action::Code;
 use crate::store::Store;
+use crate::view_model::inspect::search::{self, SearchVm};
+use crate::view_model::inspect::why;
 pub(crate) use diagram::fixture::*;
 
 impl Store {

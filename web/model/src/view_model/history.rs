@@ -1,5 +1,6 @@
 //! The History tab: the actions with their outcomes, or the requests with their fates.
 
+pub mod chart;
 mod requests;
 #[cfg(test)]
 mod tests;
@@ -7,11 +8,11 @@ mod tests;
 pub use requests::RequestsRowVm;
 
 use super::Scene;
-use super::chart::ChartVm;
 use super::labels::Choice;
 use crate::action::{Action, View};
 use crate::i18n::{args, keys};
 use crate::store::base::prefs::Tab;
+use chart::ChartVm;
 use diagram::palette::Palette;
 use diagram::style::{Hue, Tone, hue};
 use history::periods::{BadPeriod, PeriodText};

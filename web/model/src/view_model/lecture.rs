@@ -4,11 +4,12 @@ pub mod drawing;
 pub mod form;
 pub mod list;
 pub mod saved;
+pub mod speaker;
 
-use super::lesson::CardVm;
 use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use crate::store::lectures::{OpenLecture, saved_name, section};
+use crate::view_model::learn::lesson::CardVm;
 use activity::lecture::Slide;
 pub use activity::lecture::markdown::{ListItem, TextBlock};
 

@@ -1,11 +1,11 @@
 //! Builds the input of the `diagram` crate from the store.
+pub(super) mod highlights;
+pub(super) mod inspected;
 mod named;
 #[cfg(test)]
 mod tests;
 
-use super::network_diagram::{network_context, network_diagram};
-use super::source::picture::involved_nodes;
-use super::{Scene, highlights, inspected};
+use super::Scene;
 use crate::mode::{PageLayout, SourceLayout};
 use crate::store::Store;
 use crate::store::base::prefs::Theme;
@@ -13,6 +13,8 @@ use crate::store::run::calls::SelectedCall;
 use crate::store::run::playback::Playback;
 use crate::store::study::lesson::Lesson;
 use crate::store::study::predict::QuestionCard;
+use crate::view_model::inspect::source::picture::involved_nodes;
+use crate::view_model::network::drawing::{network_context, network_diagram};
 use causes::calls::AtCall;
 use causes::evidence::deliveries;
 use cluster::event::Event;
@@ -245,7 +247,8 @@ fn narrated(store: &Store, subject: &Subject, mode: Mode) -> Narrated {
 
 fn run_context(store: &Store, mode: Mode) -> RunContext<'_> {
     let card = store.shown_question();
-    let outcome = card.and_then(|card| super::predict::outcome(store.lab(), card));
+    let outcome =
+        card.and_then(|card| crate::view_model::learn::predict::outcome(store.lab(), card));
     let lab = outcome.as_ref().map_or(store.lab(), |it| it.lab);
     let (messages, events) = messages_and_events(store, outcome.as_ref().map(|it| it.events));
     let is_still = is_at_card(store) || card.is_some() || store.screen().is_first_visit();

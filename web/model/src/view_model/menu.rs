@@ -1,5 +1,10 @@
 //! The menu panel (`⋯`), with the options of the current run and the appearance of the page.
 
+pub mod puzzle;
+pub mod script;
+pub mod settings;
+pub mod trace;
+
 use super::labels::Choice;
 use crate::action::{Action, Run, View};
 use crate::i18n::{Key, Locale, args, keys};

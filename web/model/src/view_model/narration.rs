@@ -128,7 +128,7 @@ pub fn narration(
     let caption = if description.is_violation || holds_back {
         None
     } else {
-        super::script::caption(scene, narrated_position)
+        crate::view_model::menu::script::caption(scene, narrated_position)
     };
     let has_missed_hint = screen.offers.actions.can_cause_rejection
         && !scene.run.is_under_load()
@@ -202,7 +202,10 @@ fn with_captions(
         return vm.headed_by(set_up, description.render(locale, description.headline));
     }
     let is_headed = screen.heads_marks_with_captions() && !holds_back;
-    match is_headed.then(|| super::script::caption_of_mark(scene, narrated_position)).flatten() {
+    match is_headed
+        .then(|| crate::view_model::menu::script::caption_of_mark(scene, narrated_position))
+        .flatten()
+    {
         Some(caption) if scene.run.origin.telling.is_told_by_marks => {
             vm.only(numbered(scene, narrated_position, &caption))
         }
@@ -212,7 +215,7 @@ fn with_captions(
         Some(caption) => vm.headed_by(caption, description.render_report(locale)),
         None if is_headed && narrated_position == 0 && scene.run.setup.is_told_by_marks() => {
             let next = vm.next.clone();
-            let opening = super::script::caption(scene, 0).unwrap_or_default();
+            let opening = crate::view_model::menu::script::caption(scene, 0).unwrap_or_default();
             NarrationVm { next, ..vm.only(opening) }
         }
         None => vm,

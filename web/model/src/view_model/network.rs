@@ -1,11 +1,13 @@
 //! The lists below the drawing of the network, and the faults of the network in words.
+pub mod drawing;
 mod links;
+pub mod messages;
+pub mod route;
 
 pub use links::{DirectionVm, LinkItemVm, LinksVm, links};
 
 use super::history::{self, RecentVm};
 use super::labels::{self, Choice};
-use super::message::{self, MessagesVm};
 use crate::action::{Action, Select, View};
 use crate::i18n::{Locale, args, keys};
 use crate::store::base::prefs::Tab;
@@ -16,6 +18,7 @@ use cluster::input::{Input, LinkSettings, MessageInput, NetworkInput};
 use cluster::units::percent;
 use cluster::view::NetworkFault;
 use diagram::partition::connected_groups;
+use messages::MessagesVm;
 use std::rc::Rc;
 
 /// The part of the Network tab that is below the drawing.
@@ -43,8 +46,8 @@ pub struct FaultVm {
 
 /// Builds the lists of the Network tab. `Tab::Message` stands for its messages.
 pub fn tab(scene: Scene, playback: &Playback, selection: &Selection, open: Tab) -> NetworkTabVm {
-    let list = if open == Tab::Message || message::has_selected(scene, selection) {
-        ListVm::Messages(message::messages(scene, playback, selection).into())
+    let list = if open == Tab::Message || messages::has_selected(scene, selection) {
+        ListVm::Messages(messages::messages(scene, playback, selection).into())
     } else if selection.link.is_some() && scene.accepts_input {
         ListVm::Links(links(scene, selection).into())
     } else {

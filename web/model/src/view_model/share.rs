@@ -6,17 +6,18 @@ mod markdown;
 mod package;
 mod reach;
 pub mod slides;
+pub mod text;
 
 pub use embed_code::EmbedFormVm;
 pub use package::{PackageSizeVm, package, package_size};
 
-use super::lesson::OfferVm;
 use crate::action::{Addition, Export, Lecture, Panel, ShareFormat, View};
 use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use crate::store::base::catalogue;
 use crate::store::lectures::saved::local_link;
 use crate::store::run::setup::Source;
+use crate::view_model::learn::lesson::OfferVm;
 use activity::lecture::LectureLink;
 use qrcodegen::{QrCode, QrCodeEcc};
 use std::fmt::Write as _;
@@ -365,7 +366,7 @@ mod tests {
         let rows = share(&store).rows;
         let (text, url) = (r"n1 \[leads\] &#60;now\>.", &rows[0].text);
         assert_eq!(rows[5].text, format!("[![{text}](raftglass.png)]({url})\n\n[{text}]({url})"));
-        let lines = crate::view_model::text::caption(&store);
+        let lines = crate::view_model::share::text::caption(&store);
         assert_eq!(lines.last().map(String::as_str), Some("n1 [leads] <now>."));
     }
 

@@ -1,10 +1,10 @@
 //! The pane under the diagram of a lesson card, which has a function or the tabs.
 
 use super::Layout;
-use crate::components::deferred::Part;
-use crate::components::source::excerpt::{Excerpt, Room};
+use crate::components::inspect::source::excerpt::{Excerpt, Room};
+use crate::components::widgets::deferred::Part;
 use model::store::screen::network::NetworkPlace;
-use model::view_model::source::excerpt::excerpt;
+use model::view_model::inspect::source::excerpt::excerpt;
 use yew::prelude::*;
 
 /// The fewest lines of a function that a card shows.

@@ -1,19 +1,21 @@
 //! An embed: the toolbar, the selected panes, the sentence or card, and the playback controls.
 
 use super::Layout;
-use crate::components::button::{Button, on_click};
-use crate::components::deferred::Part;
-use crate::components::lesson::LessonCard;
-use crate::components::memo::memo;
-use crate::components::sentence::Sentence;
-use crate::components::{narration, timeline_pane, undo};
+use crate::components::learn::lesson::LessonCard;
+use crate::components::narration;
+use crate::components::page::embed::Sentence;
+use crate::components::playback::timeline;
+use crate::components::toolbar::undo;
+use crate::components::widgets::button::{Button, on_click};
+use crate::components::widgets::deferred::Part;
+use crate::components::widgets::memo::memo;
 use model::action::{Command, Export, View};
 use model::i18n::keys;
 use model::mode::EmbeddedTimeline;
 use model::store::base::prefs::Tab;
 use model::store::screen::network::NetworkPlace;
-use model::view_model::embed;
-use model::view_model::timeline_pane::slider::slider;
+use model::view_model::page::embed;
+use model::view_model::playback::timeline::slider::slider;
 use yew::prelude::*;
 
 /// With more nodes, the lines of the timeline would blur, so it is a plain slider.
@@ -111,7 +113,7 @@ impl Layout<'_> {
         if self.lane_count() <= MAX_TIMELINE_LANES || self.card.is_some() || is_tall {
             return self.timeline();
         }
-        memo(self.props(slider(self.store.scene())), timeline_pane::slider)
+        memo(self.props(slider(self.store.scene())), timeline::slider)
     }
 
     fn embedded_footer(&self) -> Html {

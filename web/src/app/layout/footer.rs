@@ -1,16 +1,17 @@
 //! The footer: the playback controls, and the timeline or the chart.
 
 use super::Layout;
-use crate::components::measured::Measured;
-use crate::components::memo::memo;
-use crate::components::{chart, playback_controls, timeline_pane};
+use crate::components::history::chart;
+use crate::components::playback::{controls, timeline};
+use crate::components::widgets::measured::Measured;
+use crate::components::widgets::memo::memo;
 use model::i18n::keys;
 use model::store::screen::sizes::MeasuredPane;
 use model::subject::Layer;
 use model::view_model;
-use model::view_model::chart::timeline::chart_timeline;
-use model::view_model::playback_controls::{ControlOptions, PaceVm};
-use model::view_model::timeline_pane::tracks;
+use model::view_model::history::chart::timeline::chart_timeline;
+use model::view_model::playback::controls::{ControlOptions, PaceVm};
+use model::view_model::playback::timeline::tracks;
 use yew::prelude::*;
 
 impl Layout<'_> {
@@ -26,7 +27,7 @@ impl Layout<'_> {
                 } else if has_chart {
                     { self.chart_as_timeline() }
                 } else if !self.offers.time.is_timeline_in_menu {
-                    { memo(self.props(self.pace()), playback_controls::pace) }
+                    { memo(self.props(self.pace()), controls::pace) }
                     { self.timeline() }
                 }
             </footer>
@@ -49,7 +50,7 @@ impl Layout<'_> {
                     </Measured>
                 </div>
                 <div class="pace-controls">
-                    { memo(self.props(self.pace()), playback_controls::speed) }
+                    { memo(self.props(self.pace()), controls::speed) }
                     { for props.iter().map(chart::timeline::buttons) }
                 </div>
             </>
@@ -73,14 +74,14 @@ impl Layout<'_> {
         html! {
             <div class="menu-time">
                 if screen.shows(Layer::Timeline) { { self.timeline() } }
-                { memo(self.props(pace), playback_controls::pace) }
+                { memo(self.props(pace), controls::pace) }
             </div>
         }
     }
 
     pub(super) fn pace(&self) -> PaceVm {
         let store = self.store;
-        view_model::playback_controls::pace(
+        view_model::playback::controls::pace(
             store.scene(),
             store.screen(),
             &store.playback,
@@ -99,12 +100,12 @@ impl Layout<'_> {
                 && !self.store.playback.is_playing_on()
                 && !self.offers.page.has_start_page,
         };
-        let vm = view_model::playback_controls::playback_controls(
+        let vm = view_model::playback::controls::playback_controls(
             self.store.scene(),
             &self.store.playback,
             options,
         );
-        memo(self.props(vm), playback_controls::playback_controls)
+        memo(self.props(vm), controls::playback_controls)
     }
 
     /// Renders the timeline.
@@ -114,7 +115,7 @@ impl Layout<'_> {
             return html! { <div class="timeline-pane"></div> };
         }
         let size = self.store.view.sizes.timeline;
-        let vm = view_model::timeline_pane::timeline(
+        let vm = view_model::playback::timeline::timeline(
             self.store.scene(),
             &self.store.playback,
             &self.store.selection,
@@ -126,11 +127,11 @@ impl Layout<'_> {
         let tracks = tracks::tracks(self.store.scene(), &self.store.view, &vm.drawing);
         html! {
             <Measured pane={MeasuredPane::Timeline} class="timeline-pane" dispatch={self.dispatch.clone()}>
-                { memo(self.props(vm), timeline_pane::pane) }
+                { memo(self.props(vm), timeline::pane) }
                 if let Some(vm) = tracks {
-                    { memo(self.props(vm), timeline_pane::tracks) }
+                    { memo(self.props(vm), timeline::tracks) }
                 }
-                if self.store.view.presentation.tall_timeline { { timeline_pane::zoom(self.locale, self.dispatch) } }
+                if self.store.view.presentation.tall_timeline { { timeline::zoom(self.locale, self.dispatch) } }
             </Measured>
         }
     }

@@ -1,11 +1,12 @@
 //! Places the title slides and the slide list of a lecture.
 
 use super::Layout;
-use crate::components::slide_list::{CardList, SlideList};
-use crate::components::title_slide::TitleSlide;
+use crate::components::lecture::slide_list::{CardList, SlideList};
+use crate::components::lecture::title_slide::TitleSlide;
 use model::action::Panel;
 use model::mode::{PageLayout, SlideListPlace};
-use model::view_model::{header, lecture};
+use model::view_model::lecture;
+use model::view_model::page::header;
 use yew::prelude::*;
 
 impl Layout<'_> {

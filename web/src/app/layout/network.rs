@@ -1,12 +1,12 @@
 //! The drawing of the network in each of its places, and the tab and the panels around it.
 
 use super::Layout;
-use crate::components::button::on_click;
-use crate::components::deferred::Part;
-use crate::components::measured::Measured;
-use crate::components::memo::memo;
 use crate::components::network;
-use crate::components::network_diagram::NetworkDiagram;
+use crate::components::network::drawing::NetworkDiagram;
+use crate::components::widgets::button::on_click;
+use crate::components::widgets::deferred::Part;
+use crate::components::widgets::measured::Measured;
+use crate::components::widgets::memo::memo;
 use model::action::{Panel, View};
 use model::i18n::keys;
 use model::store::base::prefs::Tab;
@@ -56,7 +56,7 @@ impl Layout<'_> {
     pub(super) fn network_panel(&self, panel: Panel) -> Html {
         let (scene, selection) = (self.store.scene(), &self.store.selection);
         let editor = (panel == Panel::Network)
-            .then(|| vm::partition::partition(scene, &selection.partition));
+            .then(|| vm::toolbar::partition::partition(scene, &selection.partition));
         let links = scene.accepts_input.then(|| self.props(vm::network::links(scene, selection)));
         network::panel(&self.props(editor), self.network_in(NetworkPlace::Panel), links)
     }

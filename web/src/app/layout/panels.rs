@@ -1,11 +1,13 @@
 //! Maps each panel to its view model and component.
 
 use super::Layout;
-use crate::components::memo::memo;
-use crate::components::{
-    compare, legend, library, menu, playback_controls, present, requests, script, settings, share,
-    shortcuts,
-};
+use crate::components::inspect::clients;
+use crate::components::lecture::present;
+use crate::components::log_diagram::legend;
+use crate::components::menu::{script, settings, shortcuts};
+use crate::components::playback::controls;
+use crate::components::widgets::memo::memo;
+use crate::components::{compare, learn, menu, share};
 use crate::effects::dropped::{Dropped, DroppedFile};
 use model::action::Panel;
 use model::i18n::keys;
@@ -19,7 +21,7 @@ impl Layout<'_> {
     }
 
     pub(super) fn library(&self) -> Html {
-        let mut vm = vm::library::library(
+        let mut vm = vm::learn::library(
             self.store.scene(),
             &self.store.study,
             &self.store.saved_runs,
@@ -28,7 +30,7 @@ impl Layout<'_> {
         );
         vm.my_lectures = vm::lecture::saved::saved_lectures(self.store);
         vm.open_topic = self.store.view.library_topic;
-        library::library(&self.props(vm), &self.on_files_chosen())
+        learn::library(&self.props(vm), &self.on_files_chosen())
     }
 
     /// Renders the open panel of a presentation or an embed. Their slide list has its own sheet.
@@ -51,29 +53,33 @@ impl Layout<'_> {
                 self.timeline_in_menu(),
             ),
             Panel::Node => self.more_panel()?,
-            Panel::Playback => playback_controls::playback_panel(&self.props(
-                vm::playback_controls::playback_panel(
+            Panel::Playback => {
+                controls::playback_panel(&self.props(vm::playback::controls::playback_panel(
                     store.scene(),
                     store.screen(),
                     &store.playback,
                     view.prefs.stop,
-                ),
-            )),
+                )))
+            }
             Panel::Legend => {
                 legend::panel(&self.props(diagram::legend::all(&vm::log_diagram::context(store))))
             }
             Panel::Keys => memo(self.props(!view.prefs.ignores_characters), shortcuts::panel),
             Panel::Script => script::panel(
-                &self.props(vm::script::panel(store.scene(), &store.view)),
+                &self.props(vm::menu::script::panel(store.scene(), &store.view)),
                 &self.on_files_chosen(),
             ),
             Panel::Settings => memo(
-                self.props(vm::settings::settings(store.scene(), &store.view)),
+                self.props(vm::menu::settings::settings(store.scene(), &store.view)),
                 settings::panel,
             ),
             Panel::Requests => memo(
-                self.props(vm::requests::requests(store.scene(), &store.selection, &store.client)),
-                requests::panel,
+                self.props(vm::inspect::clients::requests(
+                    store.scene(),
+                    &store.selection,
+                    &store.client,
+                )),
+                clients::panel,
             ),
             Panel::Present => {
                 let vm = present::PresentationVm {

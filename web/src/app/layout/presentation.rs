@@ -2,20 +2,25 @@
 //! the diagram. Free play has its toolbar on top, and the presenter's controls come last.
 
 use super::Layout;
-use crate::components::button::{Button, on_click};
-use crate::components::deferred::Part;
-use crate::components::header::{node_count, view_switch};
-use crate::components::lesson::LessonCard;
-use crate::components::memo::memo;
-use crate::components::playback_controls::{predict_toggle, speed};
-use crate::components::presenter_controls::PresenterControls;
-use crate::components::{chart, narration, progress};
+use crate::components::history::chart;
+use crate::components::inspect::progress;
+use crate::components::learn::lesson::LessonCard;
+use crate::components::lecture::presenter_controls::PresenterControls;
+use crate::components::narration;
+use crate::components::page::header::{node_count, view_switch};
+use crate::components::playback::controls::{predict_toggle, speed};
+use crate::components::widgets::button::{Button, on_click};
+use crate::components::widgets::deferred::Part;
+use crate::components::widgets::memo::memo;
 use model::action::{Client, Command, View};
 use model::i18n::keys;
 use model::store::base::prefs::Tab;
 use model::store::screen::network::NetworkPlace;
+use model::view_model;
+use model::view_model::menu::script;
+use model::view_model::page::header;
 use model::view_model::rich_text::plain;
-use model::view_model::{self, client, header, script};
+use model::view_model::toolbar::propose;
 use yew::prelude::*;
 
 /// The number of letters that fit in the two lines of the band.
@@ -89,7 +94,7 @@ impl Layout<'_> {
         let has_chart = self.store.screen().presents_chart();
         let is_empty = !has_chart && self.network_place != Some(NetworkPlace::BesideLogs);
         let chart = || {
-            let props = self.props(view_model::chart::chart(self.store));
+            let props = self.props(view_model::history::chart::chart(self.store));
             html! { <>{ chart::buttons(&props) }{ chart::pane(&props) }</> }
         };
         html! {
@@ -120,7 +125,7 @@ impl Layout<'_> {
     fn tab_drawing(&self) -> Option<Html> {
         let store = self.store;
         let (name, label, drawing) = if store.screen().presents_progress() {
-            let leaders = view_model::progress::progress(store.scene(), &store.selection);
+            let leaders = view_model::inspect::progress::progress(store.scene(), &store.selection);
             ("close-progress", keys::TAB_PROGRESS, memo(self.props(leaders), progress::panel))
         } else if store.screen().presents_inside() {
             ("close-inside", keys::TAB_NODE, self.inside_drawing())
@@ -212,7 +217,7 @@ impl Layout<'_> {
     fn presenter_controls(&self) -> Html {
         let store = self.store;
         let has_node = store.screen().shows_node_actions();
-        let label = client::propose_label(store.scene(), &store.selection);
+        let label = propose::propose_label(store.scene(), &store.selection);
         let propose = Button::new("propose", label, "", Client::ProposeDraft);
         let is_pinned = has_node || store.study.has_left_card(&store.run) || self.is_on_goal_card();
         html! {

@@ -4,8 +4,8 @@
 //! code that decides them. Run with `UPDATE_EXPECT=1` after an intended change.
 
 use super::render;
-use crate::components::deferred::Redraw;
-use crate::components::memo::markup;
+use crate::components::widgets::deferred::Redraw;
+use crate::components::widgets::memo::markup;
 use diagram::DiagramVm;
 use model::action::{Lecture, Predict, Select, Study, View};
 use model::effect::Effect;

@@ -1,24 +1,25 @@
 //! The side panel: the narration or the lesson card on top, and the tabs or an open panel below.
 
 use super::Layout;
-use crate::components::deferred::Part;
-use crate::components::focus::{Reveal, RevealTarget};
 use crate::components::history::History;
-use crate::components::lesson::LessonCard;
-use crate::components::memo::memo;
-use crate::components::node_tree::NodeTree;
-use crate::components::splitter::Splitter;
-use crate::components::story_box::StoryBox;
-use crate::components::{
-    calls, checks, details, inside, messages, progress, quorum, requests, script, tabs, trace, why,
-};
+use crate::components::inspect::node_tree::NodeTree;
+use crate::components::inspect::{calls, clients, events, inside, progress, quorum, safety, why};
+use crate::components::learn::lesson::LessonCard;
+use crate::components::menu::{script, trace};
+use crate::components::narration::story_box::StoryBox;
+use crate::components::network::messages;
+use crate::components::page::splitter::Splitter;
+use crate::components::page::tabs;
+use crate::components::widgets::deferred::Part;
+use crate::components::widgets::focus::{Reveal, RevealTarget};
+use crate::components::widgets::memo::memo;
 use model::action::Panel;
 use model::i18n::keys;
 use model::mode::{SourceLayout, Tabs};
 use model::store::base::prefs::Tab;
 use model::view_model as vm;
-use model::view_model::calls::TreeSize;
-use model::view_model::inside::Click;
+use model::view_model::inspect::calls::TreeSize;
+use model::view_model::inspect::inside::Click;
 use yew::prelude::*;
 
 impl Layout<'_> {
@@ -66,7 +67,7 @@ impl Layout<'_> {
         }
         let has_tabs = self.store.view.panel.is_none();
         let demonstrations =
-            if has_tabs { vm::start::next_buttons(self.store.scene()) } else { None };
+            if has_tabs { vm::page::start::next_buttons(self.store.scene()) } else { None };
         html! {
             <>
                 <StoryBox narration={self.narration.clone()} offer={self.narration.offer} {demonstrations} locale={self.locale} dispatch={self.dispatch.clone()} />
@@ -84,9 +85,10 @@ impl Layout<'_> {
             return None;
         }
         let (scene, run) = (self.store.scene(), &self.store.run);
-        let heading = vm::why::heading(scene, &self.logs)?;
+        let heading = vm::inspect::why::heading(scene, &self.logs)?;
         let answer = run.panels.why.as_ref();
-        let causes = answer.map(|it| memo(self.props(vm::why::why(scene, it)), why::causes));
+        let causes =
+            answer.map(|it| memo(self.props(vm::inspect::why::why(scene, it)), why::causes));
         let subject = RevealTarget::Why(answer.map(|it| it.watch), run.panels.defined);
         Some(html! {
             <>
@@ -101,8 +103,11 @@ impl Layout<'_> {
         if self.store.screen().shows_tabs() {
             return None;
         }
-        let message =
-            vm::message::selected(self.store.scene(), &self.store.playback, &self.store.selection)?;
+        let message = vm::network::messages::selected(
+            self.store.scene(),
+            &self.store.playback,
+            &self.store.selection,
+        )?;
         Some(html! { <>{ self.reveal() }{ memo(self.props(message), messages::selected) }</> })
     }
 
@@ -118,8 +123,11 @@ impl Layout<'_> {
     /// Renders the tab list and the open tab.
     pub(super) fn tabs(&self) -> Html {
         let open = self.store.screen().tab();
-        let list =
-            vm::tabs::tabs(self.store.scene(), self.store.screen(), self.store.view.prefs.tabs);
+        let list = vm::page::tabs::tabs(
+            self.store.scene(),
+            self.store.screen(),
+            self.store.view.prefs.tabs,
+        );
         let hides_list =
             !self.offers.page.has_source_tools && self.store.screen().source_layout().is_some();
         // The lists of one tab share their switch, which must keep the focus.
@@ -138,9 +146,9 @@ impl Layout<'_> {
                 { self.reveal() }
                 if !hides_list { { memo(self.props(list), tabs::tab_list) } }
                 <div {key} {class} data-name="tab-panel" role="tabpanel" tabindex="0" aria-label={label}>
-                    { memo(self.props(vm::tabs::summaries(self.store.scene(), open)), tabs::summaries) }
+                    { memo(self.props(vm::page::tabs::summaries(self.store.scene(), open)), tabs::summaries) }
                     { self.redraw.part(Part::State, self.tab_content(open)) }
-                    if open == Tab::Progress && vm::progress::offers_transitions(self.store.scene()) {
+                    if open == Tab::Progress && vm::inspect::progress::offers_transitions(self.store.scene()) {
                         { progress::watch_button(self.locale, self.dispatch) }
                     }
                 </div>
@@ -159,15 +167,19 @@ impl Layout<'_> {
         match tab {
             Tab::Calls => self.calls_tab(),
             Tab::Message if self.is_plain_list(tab) => memo(
-                self.props(vm::message::messages(store.scene(), &store.playback, &store.selection)),
+                self.props(vm::network::messages::messages(
+                    store.scene(),
+                    &store.playback,
+                    &store.selection,
+                )),
                 messages::panel,
             ),
             Tab::Network | Tab::Message => self.network_tab(tab),
             Tab::Progress => memo(
-                self.props(vm::progress::progress(store.scene(), &store.selection)),
+                self.props(vm::inspect::progress::progress(store.scene(), &store.selection)),
                 progress::panel,
             ),
-            Tab::Node => match vm::node_tree::node_tree(
+            Tab::Node => match vm::inspect::node_tree::node_tree(
                 store.scene(),
                 store.screen(),
                 &store.playback,
@@ -177,25 +189,34 @@ impl Layout<'_> {
                 Some(node) => html! { <NodeTree ..self.props(node) /> },
                 None => html! { <p class="note">{ store.text(keys::TAB_NO_NODE) }</p> },
             },
-            Tab::Quorum => memo(self.props(vm::quorum::quorum(store.scene())), quorum::panel),
+            Tab::Quorum => {
+                memo(self.props(vm::inspect::quorum::quorum(store.scene())), quorum::panel)
+            }
             Tab::Clients if self.is_plain_list(tab) => memo(
-                self.props(vm::requests::requests(store.scene(), &store.selection, &store.client)),
-                requests::list,
+                self.props(vm::inspect::clients::requests(
+                    store.scene(),
+                    &store.selection,
+                    &store.client,
+                )),
+                clients::list,
             ),
             Tab::History | Tab::Clients | Tab::Chart => {
                 let mut history =
                     vm::history::history(store.scene(), tab, store.playback.is_playing_on());
-                history.chart = (tab == Tab::Chart).then(|| vm::chart::chart(store).into());
+                history.chart =
+                    (tab == Tab::Chart).then(|| vm::history::chart::chart(store).into());
                 html! { <History ..self.props(history) /> }
             }
-            Tab::Safety => memo(self.props(vm::checks::checks(store.scene())), checks::checks),
+            Tab::Safety => {
+                memo(self.props(vm::inspect::safety::checks(store.scene())), safety::checks)
+            }
         }
     }
 
     /// Renders the drawing of the Node tab without its fields.
     pub(super) fn inside_drawing(&self) -> Html {
         let store = self.store;
-        let drawing = vm::inside::of_inspected_node(
+        let drawing = vm::inspect::inside::of_inspected_node(
             store.scene(),
             store.screen(),
             &store.playback,
@@ -211,12 +232,12 @@ impl Layout<'_> {
             Some(SourceLayout::Columns | SourceLayout::Below) => TreeSize::Full,
             Some(SourceLayout::Page) | None => TreeSize::Summary,
         };
-        let calls = vm::calls::calls(scene, playback, size);
+        let calls = vm::inspect::calls::calls(scene, playback, size);
         // Nobody can read the events of steps that pass this quickly.
         let has_events = calls.is_empty() && !playback.is_playing_freely(scene.run);
         html! {
             <>
-                if has_events { { memo(self.props(vm::details::details(scene)), details::details) } }
+                if has_events { { memo(self.props(vm::inspect::events::details(scene)), events::details) } }
                 { memo(self.props(calls), calls::calls) }
                 if size == TreeSize::Summary && self.store.screen().offers_why() {
                     <p class="note why-hint">{ self.store.text(keys::WHY_HINT) }</p>
@@ -236,10 +257,10 @@ impl Layout<'_> {
     fn output(&self) -> Html {
         html! {
             <>
-                if let Some(output) = vm::script::output(self.store.scene()) {
+                if let Some(output) = vm::menu::script::output(self.store.scene()) {
                     { memo(self.props(output), script::output) }
                 }
-                if let Some(trace) = vm::trace::trace(self.store.scene()) {
+                if let Some(trace) = vm::menu::trace::trace(self.store.scene()) {
                     { memo(self.props(trace), trace::panel) }
                 }
             </>

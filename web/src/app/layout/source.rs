@@ -2,19 +2,19 @@
 //! tree.
 
 use super::Layout;
-use crate::components::button::Button;
-use crate::components::calls;
-use crate::components::memo::memo;
-use crate::components::rich_text::rich_text;
-use crate::components::search::Search;
-use crate::components::segmented_control::segmented_control;
-use crate::components::source::{self, SourcePane};
+use crate::components::inspect::calls;
+use crate::components::inspect::search::Search;
+use crate::components::inspect::source::{self, SourcePane};
+use crate::components::widgets::button::Button;
+use crate::components::widgets::memo::memo;
+use crate::components::widgets::rich_text::rich_text;
+use crate::components::widgets::segmented_control::segmented_control;
 use model::action::Code;
 use model::i18n::keys;
 use model::mode::SourceLayout;
 use model::store::base::prefs::Tab;
 use model::view_model as vm;
-use model::view_model::calls::TreeSize;
+use model::view_model::inspect::calls::TreeSize;
 use yew::prelude::*;
 
 impl Layout<'_> {
@@ -50,7 +50,8 @@ impl Layout<'_> {
 
     /// Renders the sentence about the call, or else the headline.
     fn source_sentence(&self) -> Html {
-        let sentence = vm::source::sentence::sentence(self.store.scene(), &self.store.playback);
+        let sentence =
+            vm::inspect::source::sentence::sentence(self.store.scene(), &self.store.playback);
         html! {
             <h2 class="say source-sentence" data-name="headline" tabindex="-1" aria-live={sentence.is_some().then_some("polite")}>
                 if let Some(sentence) = sentence {
@@ -64,7 +65,8 @@ impl Layout<'_> {
 
     fn picture_switch(&self) -> Html {
         let store = self.store;
-        let choices = vm::source::picture::switch(store.scene(), store.screen(), &store.playback);
+        let choices =
+            vm::inspect::source::picture::switch(store.scene(), store.screen(), &store.playback);
         html! {
             <div class="picture-switch">
                 if !choices.is_empty() {
@@ -76,7 +78,8 @@ impl Layout<'_> {
 
     /// Renders the short tree, the toolbar and the source above each other.
     fn source_stack(&self) -> Html {
-        let tree = vm::calls::calls(self.store.scene(), &self.store.playback, TreeSize::Short);
+        let tree =
+            vm::inspect::calls::calls(self.store.scene(), &self.store.playback, TreeSize::Short);
         html! {
             <div class="source-stack">
                 { memo(self.props(tree), calls::calls) }
@@ -98,13 +101,13 @@ impl Layout<'_> {
     /// Renders the toolbar. A presenter uses the keys instead.
     fn source_tools(&self, has_close_button: bool) -> Html {
         let (store, screen) = (self.store, self.store.screen());
-        let search = || vm::search::search(store.scene(), screen, &store.selection.source);
+        let search = || vm::inspect::search::search(store.scene(), screen, &store.selection.source);
         let search = screen.has_search().then(search);
         let is_searching = search.as_ref().is_some_and(|it| it.is_open);
         html! {
             if self.offers.page.has_source_tools {
                 <div class={classes!("source-tools", is_searching.then_some("is-searching"))} role="group" aria-label={store.text(keys::KEYS_SOURCE)}>
-                    { for vm::source::follow::buttons(store.scene(), screen).map(|vm| source::follow(&self.props(vm))) }
+                    { for vm::inspect::source::follow::buttons(store.scene(), screen).map(|vm| source::follow(&self.props(vm))) }
                     { source::strides(self.locale, self.dispatch) }
                     if let Some(search) = search { <Search ..self.props(search) /> }
                     if has_close_button { { self.close_button() } }
@@ -122,6 +125,6 @@ impl Layout<'_> {
 
     fn source_pane(&self) -> Html {
         let store = self.store;
-        html! { <SourcePane ..self.props(vm::source::source(store.scene(), &store.playback, &store.selection.source)) /> }
+        html! { <SourcePane ..self.props(vm::inspect::source::source(store.scene(), &store.playback, &store.selection.source)) /> }
     }
 }

@@ -1,10 +1,10 @@
 //! The section of the comparison panel in which one setting is changed.
 
 use super::Props;
-use crate::components::button::Button;
-use crate::components::chart;
-use crate::components::measured::Measured;
-use crate::components::picker::{Picker, picker};
+use crate::components::history::chart;
+use crate::components::widgets::button::Button;
+use crate::components::widgets::measured::Measured;
+use crate::components::widgets::picker::{Picker, picker};
 use model::action::Run;
 use model::i18n::keys;
 use model::store::screen::sizes::MeasuredPane;

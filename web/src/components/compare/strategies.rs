@@ -2,7 +2,7 @@
 //! time in all of them together.
 
 use super::Props;
-use crate::components::button::Button;
+use crate::components::widgets::button::Button;
 use diagram::style::hue_class;
 use model::action::{Command, Run};
 use model::i18n::keys;

@@ -1,8 +1,8 @@
 //! Turns the marks of a drawing into SVG. Every element has a key, so that a step updates the
 //! elements of the previous one.
 use super::pointer::target_attribute;
-use crate::components::hatches::hatch_fill;
-use crate::components::px::{px, view_box};
+use crate::components::log_diagram::hatches::hatch_fill;
+use crate::components::widgets::px::{px, view_box};
 use diagram::style::hue_class;
 use diagram::{Drawing, Font, Group, Mark, Point, Rect, Role, Scale, Shape, Target, Text};
 use model::tenths::Tenths;

@@ -1,7 +1,7 @@
 //! A lane: the ground that selects its node, and the marks over it.
 use super::drawing::{Canvas, canvas, rect, svg};
-use crate::components::button::on_click;
-use crate::components::handlers::on_hover;
+use crate::components::widgets::button::on_click;
+use crate::components::widgets::handlers::on_hover;
 use diagram::{Ground, LaneVm, Rect};
 use model::action::{Action, Hover, Select};
 use std::rc::Rc;

@@ -1,5 +1,5 @@
 //! What the pointer does on the marks of the diagram. A group carries its target in an attribute.
-use crate::components::handlers::filter_map_event;
+use crate::components::widgets::handlers::filter_map_event;
 use diagram::Target;
 use diagram::meaning::{Meaning, Named};
 use model::action::{Action, Hover, Select, Study, Why};

@@ -1,6 +1,6 @@
 //! The diagram as visually hidden text, for screen readers.
 
-use crate::components::memo::memo;
+use crate::components::widgets::memo::memo;
 use diagram::{DiagramTextVm, TableVm};
 use std::rc::Rc;
 use yew::prelude::*;

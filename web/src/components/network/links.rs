@@ -1,12 +1,12 @@
 //! The list of links, the controls of the chosen one, and the faults of the network.
-use crate::components::button::{Button, on_click};
-use crate::components::settings;
+use crate::components::menu::settings;
+use crate::components::widgets::button::{Button, on_click};
 use model::action::{Action, Command};
 use model::i18n::{Key, args, keys};
 use model::view_model::network::{DirectionVm, FaultVm, LinkItemVm, LinksVm};
 use yew::prelude::*;
 
-type Props = crate::components::props::Props<LinksVm>;
+type Props = crate::components::widgets::props::Props<LinksVm>;
 
 pub(super) fn links(props: &Props) -> Html {
     let vm = &*props.vm;

@@ -14,8 +14,9 @@ use crate::store::base::saving::SaveProblem;
 use crate::store::fixture::browser::{Browser, Tab};
 use crate::store::fixture::{CAPTIONED_SCRIPT, lesson_files};
 use crate::store::storage::{Storage, lectures};
+use crate::view_model::learn::lesson;
 use crate::view_model::lecture::entry;
-use crate::view_model::{lesson, share};
+use crate::view_model::share;
 use cluster::input::{Input, NodeInput};
 use cluster::prng::Prng;
 

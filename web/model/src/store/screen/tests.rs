@@ -51,7 +51,7 @@ fn reload(tab: &mut Tab) -> Tab {
 }
 
 fn undo_label(tab: &Tab) -> Option<String> {
-    vm::undo::undo(&tab.store).and_then(|it| it.title)
+    vm::toolbar::undo::undo(&tab.store).and_then(|it| it.title)
 }
 
 /// Returns the words and the picture, as the components get them.
@@ -63,12 +63,12 @@ fn seen(store: &Store) -> Vec<(&'static str, String)> {
     let mut parts = vec![
         ("words", Vec::from_iter(words.map(|it| plain(it))).join("\n")),
         ("diagram", format!("{:#?}", Vec::from_iter(picture.drawings()))),
-        ("progress", format!("{:#?}", vm::progress::progress(scene, &store.selection))),
+        ("progress", format!("{:#?}", vm::inspect::progress::progress(scene, &store.selection))),
         ("tab", format!("{:?}", screen.tab())),
         ("history", format!("{:#?}", vm::history::history(scene, PanelTab::History, false))),
     ];
     if screen.tab() == PanelTab::Chart {
-        parts.push(("chart", format!("{:#?}", vm::chart::chart(store))));
+        parts.push(("chart", format!("{:#?}", vm::history::chart::chart(store))));
     }
     if screen.answer().is_some() {
         parts.push(("why", store.why_text()));

@@ -13,7 +13,7 @@ use crate::store::base::saving::SaveProblem;
 use crate::store::fixture::browser::{Browser, FakeStorage, Tab};
 use crate::store::study::lesson::Lesson;
 use crate::store::study::lesson_progress::LessonProgress;
-use crate::view_model::library::library;
+use crate::view_model::learn::library;
 use cluster::input::{Input, NodeInput};
 
 const LESSON: &str = "01-one-leader-one-log";
@@ -256,7 +256,8 @@ fn a_typed_script_comes_back_after_a_run_or_a_file_has_replaced_it() {
         tab.act(Run::ScriptText("second".to_owned()));
         for expected in ["first", "second"] {
             assert!(
-                crate::view_model::script::panel(tab.store.scene(), &tab.store.view).can_restore
+                crate::view_model::menu::script::panel(tab.store.scene(), &tab.store.view)
+                    .can_restore
             );
             tab.act(Run::RestoreScriptText);
             assert_eq!(tab.store.view.script.text, expected, "{replacement:?}");

@@ -4,7 +4,7 @@ use crate::action::Run;
 use crate::i18n::{args, keys};
 use crate::store::run::compare::variation::{Change, Variation};
 use crate::view_model::Scene;
-use crate::view_model::chart::{self, DrawingVm};
+use crate::view_model::history::chart::{self, DrawingVm};
 use crate::view_model::labels::Choice;
 use cluster::HostKind;
 use cluster::units::{millis, millis_range, percent};

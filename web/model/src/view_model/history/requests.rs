@@ -2,7 +2,7 @@
 
 use super::{HistoryVm, way_before, window};
 use crate::i18n::{args, keys};
-use crate::view_model::requests::{Status, status_and_outcome, unchecked_note};
+use crate::view_model::inspect::clients::{Status, status_and_outcome, unchecked_note};
 use crate::view_model::{Scene, labels};
 use cluster::event::UnknownReason;
 use cluster::view::{RequestOutcome, RequestView};

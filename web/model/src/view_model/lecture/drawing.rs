@@ -1,12 +1,12 @@
 //! The drawing of a tab, which a slide has below its text.
 use crate::store::Store;
 use crate::store::lectures::stored_view::TabDrawing;
-use crate::view_model::chart::{self, DrawingVm};
-use crate::view_model::inside::{Click, InsideVm, inside};
+use crate::view_model::history::chart::{self, DrawingVm};
+use crate::view_model::inspect::inside::{Click, InsideVm, inside};
+use crate::view_model::inspect::progress::diagram_of_slide;
+use crate::view_model::inspect::progress::states::StateDiagramVm;
 use crate::view_model::log_diagram::context;
-use crate::view_model::network_diagram::network_diagram;
-use crate::view_model::progress::diagram_of_slide;
-use crate::view_model::progress::states::StateDiagramVm;
+use crate::view_model::network::drawing::network_diagram;
 use diagram::NetworkVm;
 use std::rc::Rc;
 

@@ -7,7 +7,7 @@ use super::*;
 use crate::action::{Client, Command, Run, Select, Shortcut, Time};
 use crate::i18n::Locale;
 use crate::store::Store;
-use crate::view_model::details::details;
+use crate::view_model::inspect::events::details;
 use crate::view_model::labels;
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
 use expect_test::{Expect, expect};
@@ -215,7 +215,8 @@ fn a_caption_belongs_to_its_own_events() {
         details(store.scene()).events.iter().any(is_stale)
     });
     assert!(stale.is_some(), "the scenario has a stale answer");
-    let output = crate::view_model::script::output(store.scene()).expect("a scenario is played");
+    let output =
+        crate::view_model::menu::script::output(store.scene()).expect("a scenario is played");
     assert_eq!(
         output.caption,
         "A local read contacts no other node: n1 responds immediately from its own state machine."

@@ -4,7 +4,7 @@ use crate::action::{Action, LinkChoice, Scope, Select};
 use crate::i18n::{args, keys};
 use crate::store::run::selection::Selection;
 use crate::store::run::settings::SettingInfo;
-use crate::view_model::settings::{self, SettingRowVm};
+use crate::view_model::menu::settings::{self, SettingRowVm};
 use crate::view_model::{Scene, labels};
 use cluster::input::{Input, NetworkInput};
 use cluster::view::LinkView;

@@ -5,7 +5,8 @@ use crate::i18n::{args, keys};
 use crate::store::Store;
 use crate::store::base::prefs::Theme;
 use crate::view_model::labels::Choice;
-use crate::view_model::{header, lecture, tabs};
+use crate::view_model::lecture;
+use crate::view_model::page::{header, tabs};
 use bilingual::html;
 use std::fmt::Write as _;
 

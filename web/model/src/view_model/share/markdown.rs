@@ -2,9 +2,9 @@
 use super::PICTURE_FILE;
 use super::handout::{SlideTextVm, card_text};
 use crate::store::Store;
+use crate::view_model::learn::lesson::Inline;
 use crate::view_model::lecture::{place, title_slide};
-use crate::view_model::lesson::Inline;
-use crate::view_model::text::summary;
+use crate::view_model::share::text::summary;
 use activity::lecture::markdown::{Dialect, ListItem, TextBlock};
 
 /// Returns Markdown in which the picture and its caption link to `url`, followed by the text of the
@@ -54,7 +54,7 @@ mod tests {
     use super::*;
     use crate::action::{Lecture, Study};
     use crate::store::fixture::lesson_files;
-    use crate::view_model::text::caption;
+    use crate::view_model::share::text::caption;
 
     #[test]
     fn a_lecture_links_to_the_pictured_slide() {

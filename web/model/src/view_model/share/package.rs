@@ -3,7 +3,8 @@ use super::reach;
 use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use crate::store::study::lesson::Lesson;
-use crate::view_model::{header, lecture};
+use crate::view_model::lecture;
+use crate::view_model::page::header;
 use activity::lecture::Slide;
 use course::lesson::Kind;
 use predict::Kinds;
@@ -113,7 +114,8 @@ mod tests {
     use super::*;
     use crate::action::{Panel, Run, Study, View};
     use crate::store::fixture::lesson_files;
-    use crate::view_model::{puzzle, start};
+    use crate::view_model::menu::puzzle;
+    use crate::view_model::page::start;
 
     #[test]
     fn only_a_package_above_the_upload_limit_gets_a_warning() {

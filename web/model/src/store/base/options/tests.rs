@@ -8,7 +8,7 @@ use crate::view_model;
 /// Returns the texts of the notices that the app shows for one option.
 fn notices(name: &str, value: &str) -> Vec<String> {
     let store = Store::with_options(&[(name, value)]);
-    let shown = view_model::notices::notices(store.scene(), &store.view);
+    let shown = view_model::page::notices::notices(store.scene(), &store.view);
     shown.into_iter().map(|notice| notice.text).collect()
 }
 
@@ -92,7 +92,7 @@ fn the_progress_pane_is_filled_at_every_depth() {
     for depth in ["paper", "etcd"] {
         let store = Store::with_options(&[("panes", "progress"), ("depth", depth)]);
         assert_eq!(
-            view_model::progress::progress(store.scene(), &store.selection).len(),
+            view_model::inspect::progress::progress(store.scene(), &store.selection).len(),
             1,
             "{depth}"
         );

@@ -153,7 +153,8 @@ fn a_lesson_shows_the_chart_only_on_a_card_that_names_it() {
         files.script = files.script.replacen("\nmark ", &format!("\n{look}\nmark "), 1);
         let mut store = Store::with_options(&[("lesson", id)]);
         store.reduce(Study::Start(Box::new(files)));
-        crate::view_model::chart::chart(&store).note == Some(store.text(keys::CHART_HIDDEN))
+        crate::view_model::history::chart::chart(&store).note
+            == Some(store.text(keys::CHART_HIDDEN))
     };
     assert!(is_hidden("look tab=history") && !is_hidden("look tab=chart"));
 }

@@ -60,7 +60,7 @@ fn next_is_traced_back_to_the_heartbeat_after_the_partition_heals() {
 fn what_a_node_waits_for_is_listed_first_only_if_the_headline_is_about_it() {
     use Variable::*;
     let is_wait_first = |store: &Store| {
-        let vm = crate::view_model::why::why(store.scene(), answer(store));
+        let vm = crate::view_model::inspect::why::why(store.scene(), answer(store));
         assert!(vm.wait.is_some(), "{}", vm.title);
         vm.is_wait_first
     };

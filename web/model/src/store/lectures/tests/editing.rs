@@ -1,8 +1,8 @@
 //! Tests adding and editing slides, and that accidental edits lose no work.
 use super::*;
 use crate::action::{Client, ShareFormat};
+use crate::view_model::lecture::speaker::speaker;
 use crate::view_model::log_diagram::context;
-use crate::view_model::speaker::speaker;
 
 #[test]
 fn editing_a_prepared_damaged_or_outdated_lecture_makes_a_copy() {

@@ -2,7 +2,7 @@
 use crate::action::{Action, Client, Command, Run, Select, Shortcut, Time};
 use crate::i18n::keys;
 use crate::store::Store;
-use crate::view_model::undo::undo;
+use crate::view_model::toolbar::undo::undo;
 use cluster::input::{Input, NetworkInput, NodeInput};
 use raft_core::StateType;
 use timeline::lab::Lab;

@@ -6,7 +6,8 @@ use crate::store::Store;
 use crate::store::base::prefs::{Motion, StopAt, Tab};
 use crate::store::base::speed::Speed;
 use crate::store::screen::sizes::{MeasuredPane, Size};
-use crate::view_model::{history, load, narration};
+use crate::view_model::toolbar::steady_writes;
+use crate::view_model::{history, narration};
 use ::narration::rich_text::plain;
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use test_support::sweep;
@@ -105,7 +106,10 @@ fn a_skip_shows_its_progress_plays_on_and_ends_at_a_seek() {
     store.reduce(Time::Skip);
     store.reduce(Time::ContinueSkip);
     let percent = (store.lab().now_ms() - start_ms) / 100;
-    assert_eq!(load::skip_label(store.scene(), &store.playback), Some(format!("{percent}%")));
+    assert_eq!(
+        steady_writes::skip_label(store.scene(), &store.playback),
+        Some(format!("{percent}%"))
+    );
     store.complete(Time::ContinueSkip);
     assert_eq!((store.lab().now_ms(), store.playback.is_playing()), (start_ms + 10_000, true));
     store.reduce(Time::Skip);
@@ -144,7 +148,7 @@ fn a_read_only_embed_has_neither_switch() {
     let before = store.position();
     store.reduce(Command::Load(5));
     store.reduce(Command::ToggleRandomFaults);
-    assert_eq!((store.position(), load::switches(store.scene())), (before, None));
+    assert_eq!((store.position(), steady_writes::switches(store.scene())), (before, None));
 }
 
 #[test]

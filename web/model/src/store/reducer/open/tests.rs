@@ -3,8 +3,8 @@
 use super::*;
 use crate::action::{Time, View};
 use crate::i18n::keys;
-use crate::view_model::announcement::{Announcer, topics};
 use crate::view_model::narration::narration;
+use crate::view_model::page::announcement::{Announcer, topics};
 use cluster::input::{Input, NodeInput};
 use raft_core::ProbeStrategy;
 
@@ -21,7 +21,8 @@ fn the_number_of_nodes_is_clamped() {
 #[test]
 fn choosing_a_size_in_a_scenario_opens_a_new_cluster_and_can_be_undone() {
     let sizes = |store: &Store| {
-        let header = crate::view_model::header::header(store.scene(), &store.study, &store.view);
+        let header =
+            crate::view_model::page::header::header(store.scene(), &store.study, &store.view);
         header.nodes.expect("free play offers sizes").choices
     };
     let mut store = Store::with_scenario(START_SCENARIO);

@@ -1,12 +1,12 @@
 //! Tests that changing a setting changes no other.
 use super::*;
 use crate::action::{Hosts, Scope};
-use crate::view_model::settings::Control;
+use crate::view_model::menu::settings::Control;
 use raft_core::ProbeStrategy;
 
 /// Returns the name and the value of each row in Settings.
 fn shown(tab: &Tab) -> Vec<(&'static str, String)> {
-    let groups = vm::settings::settings(tab.store.scene(), &tab.store.view);
+    let groups = vm::menu::settings::settings(tab.store.scene(), &tab.store.view);
     let value = |control| match control {
         Control::Switch { on, .. } => on.to_string(),
         Control::Choice(choices) => format!("{choices:?}"),

@@ -15,7 +15,7 @@ use crate::store::base::catalogue::{CHALLENGES, LESSONS};
 use crate::store::fixture::lesson_files;
 use crate::store::study::lesson::LessonFiles;
 use crate::store::study::lesson_progress::LessonProgress;
-use crate::view_model::lesson::{CardVm, card};
+use crate::view_model::learn::lesson::{CardVm, card};
 use crate::view_model::share::package;
 use cluster::input::{Input, NetworkInput};
 use course::lesson::{self, Kind};

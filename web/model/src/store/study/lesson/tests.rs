@@ -239,7 +239,7 @@ fn the_goal_can_be_reached_after_the_leader_changes() {
 fn selecting_a_node_answers_and_the_timeline_hides_later_steps() {
     let mut store = store();
     next_until(&mut store, "whose-log");
-    let timeline = view_model::timeline_pane::timeline(
+    let timeline = view_model::playback::timeline::timeline(
         store.scene(),
         &store.playback,
         &store.selection,
@@ -258,7 +258,7 @@ fn selecting_a_node_answers_and_the_timeline_hides_later_steps() {
 fn the_goal_card_labels_the_first_hint_and_the_solution() {
     let mut store = at_the_goal(files());
     let goal = |store: &Store| {
-        let card = view_model::lesson::card(store);
+        let card = view_model::learn::lesson::card(store);
         card.and_then(|card| card.goal).expect("the goal card is shown")
     };
     assert_eq!(goal(&store).hint_label.as_deref(), Some("Hint"));
@@ -337,9 +337,9 @@ fn quiz(question: &str) -> Store {
 
 /// Returns the title of the card, and the labels of its selected and its correct options.
 fn verdict(store: &Store) -> [String; 3] {
-    let card = view_model::lesson::card(store).expect("a card is shown");
+    let card = view_model::learn::lesson::card(store).expect("a card is shown");
     let options = card.question.expect("the card has a question").options;
-    let labels = |is_listed: fn(&view_model::lesson::OptionVm) -> bool| {
+    let labels = |is_listed: fn(&view_model::learn::lesson::OptionVm) -> bool| {
         let listed = options.iter().filter(|option| is_listed(option));
         listed.map(|it| &*it.label).collect::<Vec<_>>().join("|")
     };

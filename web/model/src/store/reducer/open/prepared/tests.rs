@@ -3,11 +3,11 @@ use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::prefs::{Motion, StopAt};
 use crate::store::base::{catalogue, stories};
-use crate::view_model::header;
-use crate::view_model::library::library as library_vm;
+use crate::view_model::learn::library as library_vm;
 use crate::view_model::narration::narration;
+use crate::view_model::page::header;
+use crate::view_model::page::start::next_buttons;
 use crate::view_model::rich_text::plain;
-use crate::view_model::start::next_buttons;
 use cluster::rule::Rule;
 use script::{OpenOptions, library};
 

@@ -1,6 +1,6 @@
 use crate::action::{Action, Client, Run, Time};
 use crate::store::Store;
-use crate::view_model::load::switches;
+use crate::view_model::toolbar::steady_writes::switches;
 use cluster::input::{Input, NodeInput};
 
 fn toggle(store: &mut Store) {

@@ -101,7 +101,8 @@ fn the_other_run_opens_and_undo_returns_to_the_first() {
     store.reduce(Run::OpenCompared);
     assert!(*store.lab() == other);
     assert!(
-        crate::view_model::header::title(store.scene(), &store.study).starts_with("Replay with ")
+        crate::view_model::page::header::title(store.scene(), &store.study)
+            .starts_with("Replay with ")
     );
     store.reduce(Run::Undo);
     assert!(*store.lab() == own);

@@ -107,7 +107,7 @@ fn run_tour(store: &mut Store) -> (Vec<usize>, BTreeSet<String>) {
     let (mut stops, mut captions) = (Vec::new(), BTreeSet::new());
     loop {
         stops.push(store.run.timeline.position());
-        captions.extend(view_model::script::narrated_caption(store));
+        captions.extend(view_model::menu::script::narrated_caption(store));
         if !store.run.has_tour_ahead() {
             return (stops, captions);
         }

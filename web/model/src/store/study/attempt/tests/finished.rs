@@ -4,7 +4,7 @@ use super::student::NEXT;
 use crate::action::{Panel, Study, View};
 use crate::store::fixture::browser::{Browser, Tab};
 use crate::store::storage::Storage;
-use crate::view_model::library::{LibraryVm, library};
+use crate::view_model::learn::{LibraryVm, library};
 
 const FIRST: &str = "01-one-leader-one-log";
 const EXCERPT: &str = "07-when-logs-disagree";

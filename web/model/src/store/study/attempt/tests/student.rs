@@ -1,7 +1,7 @@
 //! What a student can do and see in a tab, whatever the activity is.
 use crate::action::{Direction, Study};
 use crate::store::fixture::browser::Tab;
-use crate::view_model::lesson::{CardVm, card};
+use crate::view_model::learn::lesson::{CardVm, card};
 use activity::{Attempt, ResultLink};
 
 pub(super) const NEXT: Study = Study::TurnCard(Direction::Next);

@@ -109,7 +109,7 @@ fn open_with_seed(files: LessonFiles, seed: &str) -> Store {
 }
 
 fn seed_warning(store: &Store) -> Option<String> {
-    view_model::lesson::card(store)?.seed_warning
+    view_model::learn::lesson::card(store)?.seed_warning
 }
 
 #[test]
@@ -169,7 +169,7 @@ fn show_me_asks_before_it_ends_a_graded_challenge() {
     store.reduce(notice.offer.clone().expect("it has a button").action);
     assert_eq!(score(&store), (0, true));
     assert_eq!(store.notice_keys(), []);
-    let card = crate::view_model::lesson::card(&store);
+    let card = crate::view_model::learn::lesson::card(&store);
     let goal = card.and_then(|card| card.goal).expect("the goal is shown");
     assert_eq!(goal.count, None);
     assert_eq!(goal.done.map(|done| done.heading), Some(store.text(keys::LESSON_SHOWN_SCORE)));

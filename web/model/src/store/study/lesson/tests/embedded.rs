@@ -7,7 +7,7 @@ fn only_an_embed_with_controls_has_a_propose_button_on_the_goal_card() {
         let mut store = Store::with_options(options);
         store.reduce(Study::Start(Box::new(files())));
         next_until(&mut store, "goal");
-        view_model::lesson::card(&store)?
+        view_model::learn::lesson::card(&store)?
             .goal?
             .tools
             .buttons
@@ -28,7 +28,7 @@ fn a_path_ends_with_a_button_to_the_library_only_where_the_library_can_open() {
     for (option, has_library) in [(("keys", "page"), true), (("home", "/"), false)] {
         let mut store = Store::with_options(&[option, ("path", "01:start")]);
         store.reduce(Study::Start(Box::new(files())));
-        let card = view_model::lesson::card(&store).expect("the card is shown");
+        let card = view_model::learn::lesson::card(&store).expect("the card is shown");
         assert_eq!(card.next.is_some(), has_library, "{option:?}");
         store.reduce(Study::TurnCard(Direction::Next));
         assert_eq!(store.view.panel.is_some(), has_library, "{option:?}");

@@ -5,7 +5,7 @@ use crate::store::base::prefs::{Depth, Motion};
 use crate::store::fixture::lesson_files;
 use crate::store::screen::sizes::{MeasuredPane, Size};
 use crate::subject::Layer;
-use crate::view_model::lesson::{GoalVm, card};
+use crate::view_model::learn::lesson::{GoalVm, card};
 use crate::view_model::log_diagram::log_diagram;
 use test_support::panes;
 

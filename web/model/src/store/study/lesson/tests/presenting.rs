@@ -5,7 +5,7 @@ use super::*;
 fn speaker_notes_show_the_text_of_the_right_choice() {
     let mut store = store();
     next_until(&mut store, "enough");
-    let notes = view_model::speaker::speaker(&store).notes;
+    let notes = view_model::lecture::speaker::speaker(&store).notes;
     assert!(notes.contains("Answer: It survives"), "{notes}");
 }
 
@@ -14,7 +14,7 @@ fn the_clicker_skips_to_the_end_of_the_solution_and_keeps_the_card() {
     let mut store = at_the_goal(files());
     store.playback.motion = Motion::Full;
     let state = |store: &Store| {
-        let card = view_model::lesson::card(store);
+        let card = view_model::learn::lesson::card(store);
         card.and_then(|card| card.goal).and_then(|goal| goal.status)
     };
     assert!(state(&store).is_some_and(|state| state.contains('▶')));
@@ -68,7 +68,8 @@ fn a_step_leaves_the_card_until_the_lecturer_returns_to_it() {
 
 #[test]
 fn the_time_left_is_not_shown_in_a_lecture_or_while_presenting() {
-    let progress = |store: &Store| view_model::lesson::card(store).map(|card| card.progress_text);
+    let progress =
+        |store: &Store| view_model::learn::lesson::card(store).map(|card| card.progress_text);
     assert_eq!(progress(&store()).as_deref(), Some("1 of 10 · 5 min left"));
     let mut presented = store();
     presented.reduce(View::TogglePresentation);
@@ -109,12 +110,12 @@ fn a_presentation_hides_the_source_on_an_answer_until_the_card_that_discusses_it
 
 #[test]
 fn only_the_speaker_sees_hints_about_the_app() {
-    let shown = |store: &Store| view_model::lesson::card(store).expect("a card is shown");
+    let shown = |store: &Store| view_model::learn::lesson::card(store).expect("a card is shown");
     let mut store = at_the_goal(files());
-    let (body, notes) = (shown(&store).body, view_model::speaker::speaker(&store).card);
+    let (body, notes) = (shown(&store).body, view_model::lecture::speaker::speaker(&store).card);
     store.reduce(View::TogglePresentation);
     assert!(body.len() > 1 && shown(&store).body == body[..1]);
-    assert_eq!(view_model::speaker::speaker(&store).card, notes);
+    assert_eq!(view_model::lecture::speaker::speaker(&store).card, notes);
     next_until(&mut store, LEAVES_OUT);
     assert_eq!((shown(&store).left_out, shown(&store).sources), (Vec::new(), None));
     store.reduce(View::TogglePresentation);

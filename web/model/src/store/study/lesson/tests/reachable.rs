@@ -6,8 +6,8 @@ use crate::store::fixture::lesson_files;
 use crate::store::run::client::{Operation, RequestEdit};
 use crate::store::run::partition::Side;
 use crate::store::screen::sizes::{MeasuredPane, Size};
-use crate::view_model::lesson::ToolsVm;
-use crate::view_model::settings::Control;
+use crate::view_model::learn::lesson::ToolsVm;
+use crate::view_model::menu::settings::Control;
 use cluster::input::Request;
 use test_support::sweep;
 
@@ -29,7 +29,7 @@ impl Learner {
 
     fn tools(&self) -> ToolsVm {
         let store = &self.0;
-        let card = view_model::lesson::card(store);
+        let card = view_model::learn::lesson::card(store);
         card.and_then(|card| card.goal).expect("a goal card").tools
     }
 
@@ -41,15 +41,16 @@ impl Learner {
         let mut offered: Vec<_> = self.tools().buttons.into_iter().map(|it| it.action).collect();
         let mut buttons = Vec::new();
         if screen.shows_node_actions() {
-            let bar = view_model::node::node(scene, screen);
+            let bar = view_model::toolbar::node::node(scene, screen);
             offered.extend(bar.has_more.then(|| View::Open(Panel::Node).into()));
             buttons.extend(bar.actions);
         }
-        let message = view_model::message::selected(scene, &store.playback, selection);
+        let message = view_model::network::messages::selected(scene, &store.playback, selection);
         buttons.extend(message.into_iter().flat_map(|it| it.actions));
         match store.view.panel.filter(|it| screen.offers.panels.offered.has(*it)) {
             Some(Panel::Node) => {
-                let vm = view_model::node::node_panel(scene, screen, selection, &store.client);
+                let vm =
+                    view_model::toolbar::node::node_panel(scene, screen, selection, &store.client);
                 let vm = vm.expect("a node is selected");
                 buttons.extend([vm.machine, vm.crashes, vm.members].concat());
             }
@@ -57,14 +58,14 @@ impl Learner {
                 let links = view_model::network::links(scene, selection);
                 offered.extend(links.items.into_iter().map(|item| item.action));
                 offered.extend(links.directions.into_iter().flat_map(|it| [it.cut, it.hold]));
-                let editor = view_model::partition::partition(scene, &selection.partition);
+                let editor = view_model::toolbar::partition::partition(scene, &selection.partition);
                 let sides = editor.sides.into_iter().flat_map(|side| side.nodes);
                 if panel == Panel::Network {
                     offered.extend(sides.map(|toggle| toggle.action));
                 }
             }
             Some(Panel::Settings) => {
-                let groups = view_model::settings::settings(scene, &store.view);
+                let groups = view_model::menu::settings::settings(scene, &store.view);
                 for row in groups.into_iter().flat_map(|group| group.rows) {
                     if let Control::Switch { action, .. } = row.control {
                         offered.push(action);

@@ -2,7 +2,8 @@
 use crate::action::{Action, Client, Command, Select, Time};
 use crate::keyboard::{self, Focus};
 use crate::store::Store;
-use crate::view_model::{message, node};
+use crate::view_model::network::messages;
+use crate::view_model::toolbar::node;
 use std::collections::BTreeSet;
 
 /// Each key, the name of its button, and the keys to press first so that the button exists.
@@ -26,7 +27,7 @@ fn press(store: &mut Store, key: &str) {
 
 fn button(store: &Store, name: &str) -> Action {
     let node = node::node(store.scene(), store.screen());
-    let message = message::selected(store.scene(), &store.playback, &store.selection);
+    let message = messages::selected(store.scene(), &store.playback, &store.selection);
     let buttons = [node.actions, node.overflow, message.map(|it| it.actions).unwrap_or_default()];
     match name {
         // No view model provides the actions of these two buttons.

@@ -5,7 +5,7 @@ use crate::action::{Action, Client, Run, Time};
 use crate::store::Store;
 use crate::store::base::prefs::{Depth, Motion};
 use crate::view_model::log_diagram::context;
-use crate::view_model::message::messages;
+use crate::view_model::network::messages::messages;
 use crate::view_model::rich_text::plain;
 use causes::evidence::Decision;
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};

@@ -1,0 +1,484 @@
+//! The library: lessons, challenges, scenarios by topic, and saved runs.
+pub mod lesson;
+pub mod predict;
+pub mod search;
+pub mod thumbnail;
+
+use crate::action::Deletion;
+use crate::i18n::{self, Key, args, keys};
+use crate::store::base::catalogue;
+use crate::store::base::catalogue::{CHALLENGES, CatalogueEntry, LESSONS};
+use crate::store::base::scenarios::is_built_in_scenario;
+use crate::store::run::setup::Source;
+use crate::store::storage::saved_run::{SavedRun, SavedText};
+use crate::store::study::lesson_progress::LessonRecord;
+use crate::store::study::{StudyState, path};
+use crate::tenths::Tenths;
+use crate::view_model::Scene;
+use crate::view_model::lecture::saved::SavedLectureVm;
+use crate::view_model::page::header;
+use ::predict::Kinds;
+use activity::path::Lecture;
+
+/// The title of each topic, with the ids of its scenarios.
+static TOPICS: [(Key, &[&str]); 11] = [
+    (keys::LIBRARY_ELECTIONS, &["first-light", "election", "split-vote"]),
+    (
+        keys::LIBRARY_REPLICATION,
+        &["life-of-an-entry", "inflights", "stale-tail", "figure-7", "figure-8"],
+    ),
+    (keys::LOAD_LABEL, &["pipelining", "slow-node", "failover"]),
+    (
+        keys::LIBRARY_STORAGE,
+        &[
+            "lost-tail",
+            "crash-at",
+            "torn-tail",
+            "restart",
+            "lost-disk",
+            "stalled-disk",
+            "async-writes",
+            "etcd-server",
+        ],
+    ),
+    (keys::LIBRARY_SNAPSHOTS, &["compaction", "follower-into-snapshot", "progress-transitions"]),
+    (
+        keys::LIBRARY_FAULTS,
+        &["two-leaders", "partition", "prevote", "check-quorum", "flaky-network", "pause"],
+    ),
+    (
+        keys::LIBRARY_CLIENTS,
+        &["stale-leader", "stale-read", "lease-read", "unknown-answer", "retry-once"],
+    ),
+    (keys::LIBRARY_MEMBERS, &["first-start", "membership", "joint-auto-leave", "demotion"]),
+    (keys::LIBRARY_HANDOVER, &["transfer", "transfer-lagging", "forget-leader"]),
+    (keys::LIBRARY_RULES, script::library::STORIES),
+    (
+        keys::LIBRARY_INCIDENTS,
+        &[
+            "partial-switch-failure",
+            "three-of-four",
+            "lagging-candidate",
+            "unreported-snapshot",
+            "disruptive-server",
+            "empty-folder",
+            "deaf-candidate",
+        ],
+    ),
+];
+
+/// A lesson, challenge or scenario in a list.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ItemVm {
+    /// The directory name of a lesson or challenge, or the id of a scenario.
+    pub id: String,
+    pub title: String,
+    /// The duration, the learner's progress, or what to watch for.
+    pub note: String,
+    /// Whether a lesson is finished, or whether a scenario is currently open.
+    pub done: bool,
+}
+
+/// A learning path, which is a sequence of lessons.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PathVm {
+    pub name: &'static str,
+    pub title: String,
+    /// The audience and the duration.
+    pub description: String,
+    pub thumbnail: Vec<thumbnail::ThumbnailRowVm>,
+    pub steps: Vec<ItemVm>,
+}
+
+/// The thumbnail above each path, in the format that [`thumbnail::parse`] reads.
+const PATH_THUMBNAILS: [&str; 3] = ["*12455 o1245 o1245", "o11 *122 x11", "*1122b o1122 o11"];
+
+/// A prepared lecture.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LectureVm {
+    pub title: String,
+    pub duration: String,
+    /// The URL that presents the lecture, which a lecturer can bookmark.
+    pub url: String,
+    /// The URL of the lecture's plan in the manual, if the site includes the manual.
+    pub plan: Option<String>,
+}
+
+/// A saved run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RunVm {
+    /// The run's key in browser storage.
+    pub name: String,
+    /// The name of the run's scenario, such as `Three nodes`.
+    pub title: String,
+    /// How long ago the run was saved, and its size if it is large.
+    pub note: String,
+    pub delete_label: String,
+    pub thumbnail: Vec<thumbnail::ThumbnailRowVm>,
+}
+
+/// A group of related scenarios.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TopicVm {
+    /// The key of the title, by which a link names the topic.
+    pub key: Key,
+    pub title: String,
+    pub scenarios: Vec<ItemVm>,
+}
+
+/// The content of the library.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LibraryVm {
+    /// The label and the question kinds of each practice set. The set for the current view is
+    /// first.
+    pub practice_sets: Vec<(String, Kinds)>,
+    /// The text in the search field.
+    pub query: String,
+    /// The results, which replace the lists unless the query is blank.
+    pub found: Option<search::FoundVm>,
+    /// The progress in the course, and the next lesson.
+    pub headline: String,
+    /// What to watch for in the next lesson.
+    pub watch: String,
+    /// The name of the path that the main button starts or continues.
+    pub start_path: &'static str,
+    /// The label of the main button.
+    pub start_label: String,
+    pub paths: Vec<PathVm>,
+    pub lectures: Vec<LectureVm>,
+    /// The user's saved lectures; `None` if the current mode does not offer them.
+    pub my_lectures: Option<Vec<SavedLectureVm>>,
+    /// The lessons that are on no path.
+    pub lessons: Vec<ItemVm>,
+    pub runs: Vec<RunVm>,
+    pub challenges: Vec<ItemVm>,
+    pub topics: Vec<TopicVm>,
+    pub open_topic: Option<Key>,
+    /// Whether there is progress or a saved run that could be deleted.
+    pub has_saved_data: bool,
+    pub delete_label: String,
+}
+
+impl LibraryVm {
+    /// Returns whether the user has any work to export.
+    pub fn can_export(&self) -> bool {
+        self.has_saved_data || self.my_lectures.as_ref().is_some_and(|it| !it.is_empty())
+    }
+}
+
+/// Minutes in an hour.
+const MINUTES_PER_HOUR: u64 = 60;
+/// Minutes in a day.
+const MINUTES_PER_DAY: u64 = 24 * MINUTES_PER_HOUR;
+/// Ages from this many minutes on are shown in days.
+const DAYS_FROM_MINUTES: u64 = 2 * MINUTES_PER_DAY;
+/// The size from which a saved run's size is shown.
+const LARGE_RUN_MEGABYTES: f64 = 0.1;
+
+/// Returns the name of the path to continue, and its next lesson. Among the unfinished paths it
+/// prefers the one being followed, then one that was started, then the first. If all are finished,
+/// it returns the first path and the first lesson of the course.
+pub(crate) fn next_lesson(study: &StudyState) -> (&'static str, Option<&'static CatalogueEntry>) {
+    let progress = &study.lesson_progress;
+    let unfinished = path::names().filter_map(|name| {
+        let steps = catalogue::path_steps(name).ok()?;
+        let step = &steps[path::next_step(progress, name, &steps)?];
+        Some((name, LESSONS.iter().find(|entry| entry.id == step.target)))
+    });
+    let unfinished: Vec<_> = unfinished.collect();
+    let position = study.path_position.as_ref();
+    let is_current = |name| position.is_some_and(|position| position.path == name);
+    let is_started = |name| progress.get(&path::record_name(name)).is_some();
+    let found = unfinished.iter().find(|(name, _)| is_current(*name));
+    let found = found.or_else(|| unfinished.iter().find(|(name, _)| is_started(name)));
+    let first = || (path::names().next().unwrap_or(""), LESSONS.first());
+    found.or(unfinished.first()).copied().unwrap_or_else(first)
+}
+
+/// Builds the list item for a saved run.
+pub fn saved_run(scene: Scene, study: &StudyState, run: &SavedRun) -> RunVm {
+    let saved = SavedText::parse(&run.text);
+    let value = |name| saved.as_ref().and_then(|saved| saved.value(name));
+    let source = match value("source") {
+        Some(id) if is_built_in_scenario(id) => Source::BuiltIn(id.to_owned()),
+        _ => Source::Custom(String::new()),
+    };
+    let nodes = value("nodes").and_then(|nodes| nodes.parse().ok());
+    let is_confirming = study.unconfirmed_deletion == Some(Deletion::Run(run.name.clone()));
+    let delete_key =
+        if is_confirming { keys::LIBRARY_DELETE_RUN_SURE } else { keys::LIBRARY_DELETE_RUN };
+    RunVm {
+        name: run.name.clone(),
+        title: match saved.as_ref().and_then(SavedText::practice) {
+            Some(link) => scene.fill(keys::PRACTICE_SAVED, args![seed = link.seed]),
+            None => header::run_name(scene.locale, &source, nodes.unwrap_or(0)),
+        },
+        note: run_note(scene, run),
+        delete_label: scene.text(delete_key),
+        // Runs saved by the first release have no thumbnail.
+        thumbnail: thumbnail::parse(value("picture").unwrap_or("o o o")),
+    }
+}
+
+/// Returns the age of a saved run, and its size if deleting it would make much room.
+fn run_note(scene: Scene, run: &SavedRun) -> String {
+    let age = run.age_minutes.map(|minutes| match minutes {
+        0 => (keys::LIBRARY_JUST_NOW, 0),
+        1..MINUTES_PER_HOUR => (keys::LIBRARY_MINUTES_AGO, minutes),
+        MINUTES_PER_HOUR..DAYS_FROM_MINUTES => {
+            (keys::LIBRARY_HOURS_AGO, minutes / MINUTES_PER_HOUR)
+        }
+        _ => (keys::LIBRARY_DAYS_AGO, minutes / MINUTES_PER_DAY),
+    });
+    let age = age.map_or_else(String::new, |(key, count)| scene.fill(key, args![count]));
+    let megabytes = run.text.len() as f64 / f64::from(1 << 20);
+    if megabytes < LARGE_RUN_MEGABYTES {
+        return age;
+    }
+    scene.fill(keys::LIBRARY_RUN_SIZE, args![age, size = Tenths(megabytes)])
+}
+
+/// Builds the library.
+pub fn library(
+    scene: Scene,
+    study: &StudyState,
+    saved_runs: &[SavedRun],
+    query: &str,
+    has_manual: bool,
+) -> LibraryVm {
+    let done = |entry: &&CatalogueEntry| is_done(study, entry.id);
+    let (path, next) = next_lesson(study);
+    let count = LESSONS.iter().filter(done).count();
+    let (title, watch) =
+        next.map_or(("", ""), |it| (it.title(scene.locale), it.watch(scene.locale)));
+    let minutes = next.map_or(0, |entry| entry.minutes);
+    let topic = |(key, ids): &(Key, &[&str])| TopicVm {
+        key: *key,
+        title: scene.text(*key),
+        scenarios: ids.iter().map(|id| scenario_item(scene, id)).collect(),
+    };
+    let headline = match count {
+        0 => scene.fill(keys::LIBRARY_FIRST, args![title]),
+        1 => scene.fill(keys::LIBRARY_ONE_DONE, args![title]),
+        _ if count == LESSONS.len() => scene.text(keys::LIBRARY_ALL_DONE),
+        _ => scene.fill(keys::LIBRARY_SOME_DONE, args![count, title]),
+    };
+    let is_confirming = study.unconfirmed_deletion == Some(Deletion::Progress);
+    let delete_key = if is_confirming { keys::LIBRARY_FORGET_SURE } else { keys::LIBRARY_FORGET };
+    let paths: Vec<PathVm> = path::names()
+        .zip(PATH_THUMBNAILS)
+        .map(|(name, thumbnail)| self::path(scene, study, name, thumbnail))
+        .collect();
+    let is_on_path = |entry: &CatalogueEntry| {
+        let mut steps = paths.iter().flat_map(|path| &path.steps);
+        steps.any(|step| step.id == entry.id)
+    };
+    let others = LESSONS.iter().filter(|entry| !is_on_path(entry));
+    LibraryVm {
+        practice_sets: practice_sets(scene),
+        query: query.to_owned(),
+        found: search::search(scene, query),
+        headline,
+        watch: watch.to_owned(),
+        start_path: path,
+        start_label: if study.lesson_progress.is_empty() {
+            scene.fill(keys::LIBRARY_START, args![minutes])
+        } else {
+            scene.fill(keys::LIBRARY_CONTINUE, args![minutes])
+        },
+        lessons: others.map(|entry| lesson_item(scene, study, entry)).collect(),
+        paths,
+        lectures: lectures(scene, has_manual),
+        my_lectures: None,
+        runs: saved_runs.iter().map(|saved| saved_run(scene, study, saved)).collect(),
+        challenges: CHALLENGES.iter().map(|entry| lesson_item(scene, study, entry)).collect(),
+        topics: TOPICS.iter().map(topic).collect(),
+        open_topic: None,
+        has_saved_data: !study.lesson_progress.is_empty() || !saved_runs.is_empty(),
+        delete_label: scene.text(delete_key),
+    }
+}
+
+/// Returns whether Learn lists a scenario. One that has a successor opens only from old links.
+fn is_listed(id: &str) -> bool {
+    TOPICS.iter().any(|(_, ids)| ids.contains(&id))
+}
+
+fn lectures(scene: Scene, has_manual: bool) -> Vec<LectureVm> {
+    let lecture = |Lecture { name, minutes, .. }| LectureVm {
+        title: i18n::path_title(scene.locale, name),
+        duration: scene.fill(keys::LESSON_MINUTES, args![minutes]),
+        url: format!("?present&path={name}&locale={}", scene.locale.tag()),
+        plan: has_manual.then(|| {
+            format!("{}#{name}", crate::view_model::menu::manual_page(scene.locale, "lectures"))
+        }),
+    };
+    path::lectures().map(lecture).collect()
+}
+
+/// Builds a learning path.
+fn path(scene: Scene, study: &StudyState, name: &'static str, thumbnail: &str) -> PathVm {
+    let steps = catalogue::path_steps(name).unwrap_or_default();
+    let steps = steps.iter().enumerate().filter_map(|(at, step)| {
+        let item = lesson_item(scene, study, LESSONS.iter().find(|entry| entry.id == step.target)?);
+        let done = path::is_step_finished(&study.lesson_progress, name, at, step);
+        let note = if done { String::new() } else { item.note };
+        Some(ItemVm { done, note, ..item })
+    });
+    PathVm {
+        name,
+        title: i18n::path_title(scene.locale, name),
+        description: i18n::path_description(scene.locale, name),
+        thumbnail: thumbnail::parse(thumbnail),
+        steps: steps.collect(),
+    }
+}
+
+/// Returns whether a lesson is finished, or a challenge is solved.
+fn is_done(study: &StudyState, id: &str) -> bool {
+    let is_done = |record: &LessonRecord| {
+        if is_challenge(id) { record.fewest_inputs.is_some() } else { record.is_finished() }
+    };
+    study.lesson_progress.get(id).is_some_and(is_done)
+}
+
+fn is_challenge(id: &str) -> bool {
+    CHALLENGES.iter().any(|entry| entry.id == id)
+}
+
+fn lesson_item(scene: Scene, study: &StudyState, entry: &CatalogueEntry) -> ItemVm {
+    let CatalogueEntry { id, minutes, .. } = entry;
+    let (title, watch) = (entry.title(scene.locale), entry.watch(scene.locale));
+    let record = study.lesson_progress.get(id);
+    let done = is_done(study, id);
+    let note = match record {
+        Some(LessonRecord { fewest_inputs: Some(inputs), .. }) if is_challenge(id) => {
+            scene.fill(keys::LIBRARY_REACHED, args![inputs])
+        }
+        _ if done => watch.to_owned(),
+        Some(LessonRecord { furthest_card: at @ 1.., card_count: all, .. }) if at < all => {
+            scene.fill(keys::LESSON_STEP, args![at, all])
+        }
+        _ => scene.fill(keys::LESSON_MINUTES, args![minutes]),
+    };
+    ItemVm { id: (*id).to_owned(), title: title.to_owned(), note, done }
+}
+
+fn scenario_item(scene: Scene, id: &str) -> ItemVm {
+    ItemVm {
+        id: id.to_owned(),
+        title: i18n::scenario_title(scene.locale, id),
+        note: i18n::scenario_hint(scene.locale, id),
+        done: scene.run.setup.source == Source::BuiltIn(id.to_owned()),
+    }
+}
+
+fn practice_sets(scene: Scene) -> Vec<(String, Kinds)> {
+    let mut sets = [(keys::PRACTICE_PAPER, Kinds::PAPER), (keys::PRACTICE_ETCD, Kinds::ALL)];
+    if scene.depth == ::predict::Depth::Etcd {
+        sets.reverse();
+    }
+    let set = |(key, kinds): (Key, Kinds)| {
+        let count = kinds.misconceptions().len();
+        (scene.fill(key, args![count]), kinds)
+    };
+    sets.map(set).to_vec()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::i18n::Locale;
+    use crate::store::Store;
+    use crate::store::base::catalogue::{LessonLocation, locate};
+    use crate::test_support::{for_each_method, sources};
+    use std::collections::{BTreeMap, BTreeSet};
+    use std::path::Path;
+
+    fn directories(name: &str) -> Vec<String> {
+        let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(name);
+        let entries = std::fs::read_dir(directory).expect("the directory exists").flatten();
+        let directories = entries.filter(|entry| entry.path().is_dir());
+        let mut names: Vec<String> =
+            directories.map(|entry| entry.file_name().to_string_lossy().into_owned()).collect();
+        names.sort();
+        names
+    }
+
+    #[test]
+    fn every_lesson_and_challenge_is_listed_in_every_language() {
+        let store = Store::fresh();
+        let library = library(store.scene(), &store.study, &store.saved_runs, "", false);
+        for (name, listed) in [
+            ("lessons", {
+                let on_paths = library.paths.into_iter().flat_map(|path| path.steps);
+                let all = on_paths.chain(library.lessons);
+                let all: BTreeMap<_, _> = all.map(|entry| (entry.id.clone(), entry)).collect();
+                all.into_values().collect()
+            }),
+            ("challenges", library.challenges),
+        ] {
+            let listed: Vec<ItemVm> = listed;
+            let ids: Vec<String> = listed.iter().map(|item| item.id.clone()).collect();
+            assert_eq!(ids, directories(name));
+            for item in &listed {
+                let LessonLocation { directory, languages: tags, .. } =
+                    locate(&item.id).expect("the lesson is in the catalogue");
+                assert_eq!(directory, name);
+                assert!(Locale::all().all(|locale| tags.contains(&locale.tag())), "{item:?}");
+                assert!(!item.note.is_empty());
+            }
+        }
+    }
+
+    #[test]
+    fn every_scenario_has_one_topic_and_a_text() {
+        let listed = TOPICS.map(|(_, ids)| ids).concat();
+        let all = BTreeSet::from_iter([script::library::ALL, script::library::STORIES].concat());
+        let replaced = ["half-a-switch", "eager-laggard", "removed-member"];
+        let known = [&listed[..], &replaced].concat();
+        assert_eq!((BTreeSet::from_iter(known.clone()), known.len()), (all.clone(), all.len()));
+        for id in all {
+            for locale in Locale::all() {
+                for text in [i18n::scenario_title(locale, id), i18n::scenario_hint(locale, id)] {
+                    assert!(!text.ends_with(&format!(".{id}")), "{} lacks {text}", locale.tag());
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn every_path_has_a_title_and_a_description_in_every_language() {
+        for name in path::names() {
+            for locale in Locale::all() {
+                for key in [format!("path.{name}"), format!("path.{name}_about")] {
+                    assert!(locale.lookup(&key).is_some(), "{} lacks {key}", locale.tag());
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn every_function_that_a_lesson_names_exists_in_raft_core() {
+        let mut known = BTreeSet::new();
+        let core = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../raft-core/src");
+        for (_, text) in sources(&core) {
+            for_each_method(&text, |name| {
+                known.insert(name);
+            });
+        }
+        for name in ["lessons", "challenges"] {
+            for directory in directories(name) {
+                let path = format!("{}/../../{name}/{directory}/en.md", env!("CARGO_MANIFEST_DIR"));
+                let text = std::fs::read_to_string(path).expect("the lesson has an English text");
+                let line = text
+                    .lines()
+                    .find_map(|line| line.strip_prefix("functions:"))
+                    .expect("the text has a `functions:` line");
+                for function in line.split(',').map(str::trim) {
+                    assert!(known.contains(function), "{directory} names {function}");
+                }
+            }
+        }
+    }
+}

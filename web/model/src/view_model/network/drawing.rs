@@ -1,0 +1,78 @@
+//! Builds the drawing of the network from the store.
+#[cfg(test)]
+mod tests;
+
+use super::fault_summary;
+use crate::action::{LinkChoice, Panel};
+use crate::i18n::keys;
+use crate::store::Store;
+use crate::store::run::partition::Side;
+use crate::store::screen::network::NetworkPlace;
+use crate::store::screen::sizes::Size;
+use crate::view_model::log_diagram::timing;
+use diagram::context::{Audience, DiagramContext, NetworkContext};
+use diagram::{Movement, NetworkVm};
+use std::rc::Rc;
+
+/// With less room at a desk, a card leaves the drawing out. A slide needs half as much again.
+const MIN_SIZE_ON_CARD: Size = Size::new(240.0, 140.0);
+
+/// Builds the drawing, if it is on screen.
+pub(crate) fn network_diagram(store: &Store, context: &DiagramContext) -> Option<Rc<NetworkVm>> {
+    let (place, size) = (store.screen().network_place()?, store.view.sizes.network_diagram);
+    let zoom = if context.audience == Audience::Room { 1.5 } else { store.view.type_scale() };
+    let has_room = size.width >= MIN_SIZE_ON_CARD.width * zoom
+        && size.height >= MIN_SIZE_ON_CARD.height * zoom;
+    if place == NetworkPlace::Card && !has_room {
+        return None;
+    }
+    let (scene, vm) = (store.scene(), diagram::network(context, size));
+    let faults = fault_summary(scene).unwrap_or_default();
+    let mut parts = vec![scene.text(keys::PICTURE_RING_LABEL), faults, vm.description.clone()];
+    parts.retain(|part| !part.is_empty());
+    let timing = timing(scene, &store.playback);
+    Some(Rc::new(NetworkVm { description: parts.join(" · "), timing, ..vm }))
+}
+
+/// Returns the messages and the timers of the current step, if the drawing moves with the clock.
+pub fn movement(store: &Store) -> Option<Movement> {
+    let screen = store.screen();
+    screen.network_place()?;
+    let is_moving = store.playback.is_playing() && !store.playback.has_reduced_motion();
+    is_moving.then(|| {
+        let movement =
+            Movement::of_playing_run(&store.run.timeline, store.locale(), screen.shown_layers());
+        if has_only_dots(store) { movement.with_replication_as_dots() } else { movement }
+    })
+}
+
+fn has_only_dots(store: &Store) -> bool {
+    store.playback.is_streaming(&store.run) && store.playback.speed(&store.run).outruns_labels()
+}
+
+pub(crate) fn network_context(store: &Store) -> NetworkContext {
+    let (screen, draft) = (store.screen(), &store.selection.partition);
+    let offers = screen.offers;
+    let has_place_for_links = screen.shows_tabs() || offers.panels.offered.has(Panel::Links);
+    let mut context = NetworkContext {
+        share: screen.network_share(),
+        has_replication_as_dots: has_only_dots(store),
+        offers_links: offers.actions.accepts_input && has_place_for_links,
+        ..NetworkContext::default()
+    };
+    let shows_controls = match screen.panel() {
+        Some(panel) => panel == Panel::Links,
+        None => store.selection.link.is_some() && screen.shows_tabs(),
+    };
+    if shows_controls && let LinkChoice::Between(a, b) = store.selection.shown_link(&store.run) {
+        context.link = Some((a, b));
+    }
+    if screen.edits_partition() {
+        for side in [Side::A, Side::B] {
+            let nodes = draft.nodes_on(Some(side), &store.run);
+            context.sides.extend(nodes.into_iter().map(|node| (node, side.letter())));
+        }
+        context.planned_cuts = draft.cuts(&store.run);
+    }
+    context
+}

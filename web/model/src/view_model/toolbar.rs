@@ -1,0 +1,7 @@
+//! The actions above the diagram: proposing, steady writes, faults of nodes and links, and Undo.
+
+pub mod node;
+pub mod partition;
+pub mod propose;
+pub mod steady_writes;
+pub mod undo;

@@ -1,0 +1,23 @@
+//! Prepares a canvas for painting.
+use crate::components::log_diagram::drawing::scaled;
+use diagram::Scale;
+use wasm_bindgen::JsCast;
+use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
+
+pub(crate) fn context(canvas: &HtmlCanvasElement) -> Option<CanvasRenderingContext2d> {
+    canvas.get_context("2d").ok()??.dyn_into().ok()
+}
+
+/// Gives a canvas the size of a drawing, and returns the device pixels per pixel of that drawing.
+pub(crate) fn fit(canvas: &HtmlCanvasElement, (width, height): (i32, i32), scale: Scale) -> f64 {
+    let device = web_sys::window().map_or(1.0, |it| it.device_pixel_ratio());
+    let ratio = device * f64::from(scale.to_hundredths_of_pixel(1)) / 100.0;
+    let pixels = [width, height].map(|it| (f64::from(it) * ratio) as u32);
+    // Setting a size clears the canvas, even if it is the same.
+    if [canvas.width(), canvas.height()] != pixels {
+        canvas.set_width(pixels[0]);
+        canvas.set_height(pixels[1]);
+    }
+    let _ = canvas.style().set_property("width", &format!("{}px", scaled(width, scale)));
+    ratio
+}
