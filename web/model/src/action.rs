@@ -14,7 +14,7 @@ use crate::store::base::saving::SaveProblem;
 use crate::store::base::speed::Speed;
 use crate::store::run::client::RequestEdit;
 use crate::store::run::compare::variation::Change;
-use crate::store::run::partition::Side;
+use crate::store::run::faults::partition::Side;
 use crate::store::run::selection::SourcePicture;
 use crate::store::storage::saved_run::SavedRun;
 use crate::store::study::lesson_progress::LessonProgress;

@@ -10,7 +10,7 @@ use crate::action::{Action, Run, View};
 use crate::i18n::{Key, Locale, args, keys};
 use crate::mode::PanelSet;
 use crate::store::base::prefs::{Depth, Theme};
-use crate::store::run::action_name::ActionName;
+use crate::store::run::undo::action_name::ActionName;
 use crate::store::screen::Screen;
 use crate::store::screen::view::ViewState;
 use crate::view_model::Scene;

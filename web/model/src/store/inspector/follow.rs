@@ -3,7 +3,7 @@
 use super::Inspector;
 use crate::action::Direction;
 use crate::store::run::RunState;
-use crate::store::run::calls::Following;
+use crate::store::run::selection::calls::Following;
 use causes::calls::{Cursor, SourceTarget};
 use causes::follow::{Journey, Reach, Stop, Target};
 use causes::why::Variable;

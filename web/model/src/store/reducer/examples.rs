@@ -6,7 +6,7 @@ use crate::action::{Action, Code};
 use crate::store::Store;
 use crate::store::base::prefs::Tab;
 use crate::store::run::RunState;
-use crate::store::run::origin::OpenExample;
+use crate::store::run::setup::origin::OpenExample;
 use crate::store::run::setup::{Setup, Source};
 use crate::store::study::OpenActivity;
 use causes::calls::{SourceTarget, call_name};

@@ -8,7 +8,7 @@ use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::notice::Offer;
 use crate::store::run::RunState;
-use crate::store::run::action_name::ActionName;
+use crate::store::run::undo::action_name::ActionName;
 use crate::store::run::undo::{ChangeCounter, Order};
 use crate::store::study::OpenActivity;
 

@@ -7,7 +7,7 @@ use crate::mode::{PresentedNetwork, SourceLayout};
 use crate::store::Store;
 use crate::store::base::notice::NoticeKind;
 use crate::store::base::prefs::Tab;
-use crate::store::run::partition::PartitionDraft;
+use crate::store::run::faults::partition::PartitionDraft;
 use crate::store::screen::sizes::PanelWidth;
 use crate::store::screen::slides::{SlidesAction, Status};
 

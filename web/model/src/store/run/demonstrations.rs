@@ -2,9 +2,9 @@
 //! it, but the inputs alone do not show it.
 
 use super::commands::CausedRejection;
-use super::placed::PlacedInputs;
 use crate::action::StartAction;
 use crate::store::base::lines::{LineWriter, Lines};
+use crate::store::run::undo::placed::PlacedInputs;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Demonstrations {

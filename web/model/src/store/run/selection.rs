@@ -1,12 +1,16 @@
 //! The selected node, message and follower, and the thing under the pointer.
+pub mod calls;
+pub mod event_filter;
+pub mod fields;
+pub(super) mod route;
 mod stored;
 
 use super::RunState;
-use super::fields::FieldSelection;
-use super::partition::PartitionDraft;
 use crate::action::{Hover, LinkChoice};
+use crate::store::run::faults::partition::PartitionDraft;
 use cluster::view::NodeView;
 use diagram::Point;
+use fields::FieldSelection;
 use raft_core::StateType;
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;

@@ -1,6 +1,11 @@
 //! Starts runs from a built-in scenario or a custom script, with a node count, seed and probe
 //! strategy.
 
+pub(super) mod captions;
+pub mod log_check;
+pub(super) mod opening;
+pub mod origin;
+
 use crate::store::base::scenarios::DEFAULT_SCENARIO;
 use crate::store::base::{scenarios, stories};
 use cluster::SimulatorVersion;

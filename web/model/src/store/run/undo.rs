@@ -1,12 +1,15 @@
 //! Undo and redo of the commands within a run, and the moves between its branches.
 
+pub mod action_name;
+pub(super) mod placed;
+pub(crate) mod record;
 mod stored;
 
 use super::RunState;
-use super::action_name::ActionName;
 use super::player::Player;
 use crate::action::Direction;
 use crate::i18n::keys;
+use action_name::ActionName;
 use std::sync::Arc;
 use timeline::Timeline;
 

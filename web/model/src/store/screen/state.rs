@@ -7,8 +7,8 @@ use super::Screen;
 use super::choices::Choices;
 use crate::store::base::lines::{LineWriter, Lines};
 use crate::store::run::playback::Playback;
-use crate::store::run::record::RunRecord;
 use crate::store::run::stored::StoredRun;
+use crate::store::run::undo::record::RunRecord;
 use activity::fields;
 use course::link::Link;
 

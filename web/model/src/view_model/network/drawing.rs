@@ -6,7 +6,7 @@ use super::fault_summary;
 use crate::action::{LinkChoice, Panel};
 use crate::i18n::keys;
 use crate::store::Store;
-use crate::store::run::partition::Side;
+use crate::store::run::faults::partition::Side;
 use crate::store::screen::network::NetworkPlace;
 use crate::store::screen::sizes::Size;
 use crate::view_model::log_diagram::timing;

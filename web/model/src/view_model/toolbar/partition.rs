@@ -1,7 +1,7 @@
 //! The partition editor: the two sides, the direction, and the links that it would cut.
 use crate::action::Select;
 use crate::i18n::{args, keys};
-use crate::store::run::partition::{PartitionDraft, Side};
+use crate::store::run::faults::partition::{PartitionDraft, Side};
 use crate::view_model::Scene;
 use crate::view_model::labels;
 use crate::view_model::labels::Choice;

@@ -4,7 +4,7 @@
 use super::{Selection, SourcePicture, SourceView};
 use crate::action::LinkChoice;
 use crate::store::base::lines::{LineWriter, Lines};
-use crate::store::run::fields::FieldSelection;
+use crate::store::run::selection::fields::FieldSelection;
 
 impl Selection {
     pub(in crate::store) fn write(&self, lines: &mut LineWriter) {

@@ -5,7 +5,7 @@
 //! ```
 use super::{Cursor, UndoEntry, UndoStack};
 use crate::store::base::lines::{LineWriter, Lines};
-use crate::store::run::action_name::ActionName;
+use crate::store::run::undo::action_name::ActionName;
 
 impl UndoStack {
     pub(in crate::store) fn write(&self, lines: &mut LineWriter) {

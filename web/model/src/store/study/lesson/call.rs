@@ -1,7 +1,7 @@
 //! The call that a card shows under the diagram.
 use super::Lessons;
 use crate::store::run::RunState;
-use crate::store::run::calls::SelectedCall;
+use crate::store::run::selection::calls::SelectedCall;
 use causes::calls::{Cursor, FunctionText, StepCalls};
 use raft_core::calls::Call;
 use script::InspectorCue;

@@ -3,7 +3,7 @@
 use super::axis::seconds;
 use super::drawing::{DrawingVm, FaultVm, LINE, TextVm};
 use crate::i18n::{args, keys};
-use crate::store::run::action_name::ActionName;
+use crate::store::run::undo::action_name::ActionName;
 use crate::view_model::Scene;
 use crate::view_model::toolbar::steady_writes;
 use cluster::input::{Input, NodeInput, Setting};

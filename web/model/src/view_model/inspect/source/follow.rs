@@ -3,7 +3,7 @@
 use super::sentence::SentenceVm;
 use crate::i18n::{args, keys};
 use crate::store::inspector::follow::{follow_target, followed_stop};
-use crate::store::run::calls::Following;
+use crate::store::run::selection::calls::Following;
 use crate::store::screen::Screen;
 use crate::typed::shorten;
 use crate::view_model::Scene;

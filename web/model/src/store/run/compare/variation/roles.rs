@@ -1,7 +1,7 @@
 //! Matches the nodes of two runs. Another setting can elect another leader, and an action on the
 //! leader must still hit the leader.
 
-use crate::store::run::fault_target::Target;
+use crate::store::run::faults::target::Target;
 use cluster::input::{Input, NetworkInput, NodeInput, Setting};
 use cluster::{Cluster, MAX_NODES};
 use raft_core::NodeId;

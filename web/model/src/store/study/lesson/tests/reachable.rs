@@ -4,7 +4,7 @@ use super::*;
 use crate::action::{Action, Command, LinkChoice, Panel, Shortcut};
 use crate::store::fixture::lesson_files;
 use crate::store::run::client::{Operation, RequestEdit};
-use crate::store::run::partition::Side;
+use crate::store::run::faults::partition::Side;
 use crate::store::screen::sizes::{MeasuredPane, Size};
 use crate::view_model::learn::lesson::ToolsVm;
 use crate::view_model::menu::settings::Control;

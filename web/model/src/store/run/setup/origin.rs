@@ -1,8 +1,8 @@
 //! How a run was opened.
 
-use super::compare::variation::Change;
+use super::Setup;
 use super::opening::Opening;
-use super::setup::Setup;
+use crate::store::run::compare::variation::Change;
 use causes::calls::SourceTarget;
 
 #[derive(Default)]
@@ -23,7 +23,7 @@ pub struct Origin {
 }
 
 impl Origin {
-    pub(super) fn of(setup: &Setup) -> Self {
+    pub(crate) fn of(setup: &Setup) -> Self {
         let telling = Telling { is_told_by_marks: setup.is_told_by_marks(), ..Telling::default() };
         Origin { telling, ..Origin::default() }
     }

@@ -1,12 +1,12 @@
 //! What has been done in a run, beyond its inputs.
 
-use super::compare::variation::Change;
-use super::demonstrations::Demonstrations;
-use super::origin::Telling;
-use super::random_faults::RandomFaults;
-use super::undo::UndoStack;
-use super::{RunState, UserActivity};
+use super::UndoStack;
 use crate::store::base::lines::{LineWriter, Lines};
+use crate::store::run::compare::variation::Change;
+use crate::store::run::demonstrations::Demonstrations;
+use crate::store::run::faults::random::RandomFaults;
+use crate::store::run::setup::origin::Telling;
+use crate::store::run::{RunState, UserActivity};
 use cluster::rule::Rule;
 use timeline::Timeline;
 

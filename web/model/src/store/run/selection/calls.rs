@@ -3,8 +3,8 @@
 //! Recording replays the step, so it happens only when a view asks for the calls, and only once per
 //! position.
 
-use super::RunState;
-use super::playback::Playback;
+use crate::store::run::RunState;
+use crate::store::run::playback::Playback;
 use causes::calls::{Cursor, SourceTarget, StepCalls, call_name};
 use causes::follow::{Journey, Target};
 use causes::search::Search;
@@ -56,7 +56,7 @@ pub struct CallsState {
 
 impl CallsState {
     /// Discards everything that belongs to the previous position.
-    pub(super) fn invalidate(&mut self) {
+    pub(crate) fn invalidate(&mut self) {
         self.is_current.set(false);
         self.chosen = None;
         self.search = None;

@@ -1,7 +1,7 @@
 //! The node that the Node tab shows, its selected field, and which fields are expanded.
-use super::RunState;
-use super::selection::Selection;
+use super::Selection;
 use crate::store::base::lines::{LineWriter, Lines};
+use crate::store::run::RunState;
 use etcd_map::fields::Field;
 
 /// The state of the Node tab's tree of fields. It refers to fields by path, so it carries over to

@@ -1,6 +1,6 @@
 //! The event filter, which selects the events that a search stops at and the timeline shows.
-use super::player::Player;
 use crate::i18n::{Key, keys};
+use crate::store::run::player::Player;
 use raft_core::MessageType;
 use timeline::{Direction, EventFilter, Stop};
 

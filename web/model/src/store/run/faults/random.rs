@@ -5,10 +5,10 @@ mod choice;
 #[cfg(test)]
 mod tests;
 
-use super::fault_target::Target;
-use super::placed::PlacedInputs;
-use super::player::Player;
+use super::target::Target;
 use crate::store::base::lines::{LineWriter, Lines};
+use crate::store::run::player::Player;
+use crate::store::run::undo::placed::PlacedInputs;
 use cluster::input::Input;
 use timeline::Timeline;
 
@@ -22,7 +22,7 @@ const MIN_DURATION_MS: u64 = 2_000;
 pub(crate) struct RandomFaults {
     pub is_on: bool,
     /// The inputs of the faults.
-    pub(super) caused: PlacedInputs,
+    pub(in crate::store::run) caused: PlacedInputs,
 }
 
 impl RandomFaults {
@@ -43,12 +43,12 @@ impl RandomFaults {
         (!repairs.is_empty()).then(|| (run.summary_at(first).at_ms, repairs))
     }
 
-    pub(super) fn write(&self, lines: &mut LineWriter) {
+    pub(crate) fn write(&self, lines: &mut LineWriter) {
         lines.flag("random-faults", self.is_on);
         self.caused.write("fault", lines);
     }
 
-    pub(super) fn read(lines: Lines) -> Self {
+    pub(crate) fn read(lines: Lines) -> Self {
         RandomFaults {
             is_on: lines.flag("random-faults"),
             caused: PlacedInputs::read("fault", lines),
@@ -57,7 +57,7 @@ impl RandomFaults {
 }
 
 impl Player<'_> {
-    pub(super) fn toggle_random_faults(&mut self) {
+    pub(crate) fn toggle_random_faults(&mut self) {
         self.run.random_faults.is_on ^= true;
         self.run.user.is_received = false;
         self.take_turn();
@@ -65,7 +65,7 @@ impl Player<'_> {
 
     /// Causes or repairs a fault if the last step has started a turn. Returns whether it has acted.
     /// A fault is repaired even after the switch has been turned off.
-    pub(super) fn act_randomly(&mut self) -> bool {
+    pub(crate) fn act_randomly(&mut self) -> bool {
         let (run, here) = (&self.run.timeline, self.run.position());
         let turn_at = |position| run.summary_at(position).at_ms / TURN_MS;
         if turn_at(here.saturating_sub(1)) < turn_at(here) {

@@ -1,7 +1,7 @@
 //! The partition editor, in which the user chooses two sides and the direction of the cut.
-use super::RunState;
-use super::commands::Commands;
 use crate::i18n::keys;
+use crate::store::run::RunState;
+use crate::store::run::commands::Commands;
 use cluster::input::{Input, NetworkInput};
 use litemap::LiteMap;
 
@@ -90,7 +90,7 @@ impl PartitionDraft {
 
 impl Commands<'_> {
     /// Cuts the links between the sides as one undoable command. Shows a notice if a side is empty.
-    pub(super) fn apply_partition(&mut self) {
+    pub(crate) fn apply_partition(&mut self) {
         let (draft, run) = (&self.selection.partition, &*self.player.run);
         let cuts = draft.cuts(run);
         if cuts.is_empty() {

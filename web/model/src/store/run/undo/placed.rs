@@ -9,7 +9,7 @@ use timeline::Timeline;
 pub(in crate::store) struct PlacedInputs(Vec<(usize, Input)>);
 
 impl PlacedInputs {
-    pub(super) fn add(&mut self, position: usize, input: Input) {
+    pub(crate) fn add(&mut self, position: usize, input: Input) {
         // A branch that has been played again can repeat an input.
         if !self.0.iter().rev().any(|it| it.0 == position && it.1 == input) {
             self.0.push((position, input));
@@ -17,7 +17,7 @@ impl PlacedInputs {
     }
 
     /// Iterates over those that the current branch of `run` has.
-    pub(super) fn on_branch<'a>(
+    pub(crate) fn on_branch<'a>(
         &'a self,
         run: &'a Timeline,
     ) -> impl Iterator<Item = &'a (usize, Input)> {
@@ -28,13 +28,13 @@ impl PlacedInputs {
         self.0 = self.on_branch(run).cloned().collect();
     }
 
-    pub(super) fn write(&self, name: &str, lines: &mut LineWriter) {
+    pub(crate) fn write(&self, name: &str, lines: &mut LineWriter) {
         for (at, input) in &self.0 {
             lines.value(name, &format_args!("{at} {}", script::command_text(input)));
         }
     }
 
-    pub(super) fn read(name: &str, lines: Lines) -> Self {
+    pub(crate) fn read(name: &str, lines: Lines) -> Self {
         let placed = |value: &str| {
             let (at, command) = value.split_once(' ')?;
             Some((at.parse().ok()?, script::parse_command_text(command)?))

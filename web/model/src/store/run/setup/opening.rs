@@ -1,7 +1,7 @@
 //! The state in which an embed opened, to which *Reset* returns.
 
-use super::RunState;
-use super::record::RunRecord;
+use crate::store::run::RunState;
+use crate::store::run::undo::record::RunRecord;
 use timeline::Timeline;
 
 /// The run as it was when the embed opened, before the reader did anything.

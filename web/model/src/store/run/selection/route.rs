@@ -1,6 +1,6 @@
 //! The route of the message that the Network tab shows.
 
-use super::RunState;
+use crate::store::run::RunState;
 use causes::route::Route;
 use cluster::input::MessageId;
 use std::cell::RefCell;
@@ -8,7 +8,7 @@ use std::cell::RefCell;
 /// The route of the message that the Network tab showed last. Finding it replays steps, which is
 /// too slow to repeat for every redraw.
 #[derive(Default)]
-pub(super) struct ShownRoute(RefCell<Option<(MessageId, Option<Route>)>>);
+pub(crate) struct ShownRoute(RefCell<Option<(MessageId, Option<Route>)>>);
 
 impl RunState {
     /// Returns the route of a message up to the current step, or `None` if it is not recorded.

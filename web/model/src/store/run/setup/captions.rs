@@ -2,10 +2,10 @@
 #[cfg(test)]
 mod tests;
 
-use super::RunState;
-use super::setup::{MarkNote, Source};
+use super::{MarkNote, Source};
 use crate::i18n::Locale;
 use crate::store::base::scenarios::DEFAULT_SCENARIO;
+use crate::store::run::RunState;
 use script::{Caption, Captions};
 use sorting::SortWithKey;
 use std::rc::Rc;
@@ -65,7 +65,7 @@ impl RunState {
 
     /// Returns the script to put in a link. For a built-in scenario, it includes only the captions
     /// in `locale`, because all translations would make the link too long for many programs.
-    pub(super) fn to_short_script(&self, locale: Locale) -> String {
+    pub(crate) fn to_short_script(&self, locale: Locale) -> String {
         if !matches!(self.setup.source, Source::BuiltIn(_)) {
             return self.to_script();
         }

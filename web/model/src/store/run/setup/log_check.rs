@@ -2,9 +2,9 @@
 //!
 //! The solver is in the puzzle page's module, which is only loaded for a script with `disk` lines.
 //! A native test checks the built-in scenarios instead.
-use super::RunState;
-use super::setup::Source;
+use super::Source;
 use crate::i18n::Locale;
+use crate::store::run::RunState;
 use script::InitialLogs;
 use timeline::lab::Lab;
 
@@ -19,7 +19,7 @@ pub struct LogCheck {
 }
 
 impl LogCheck {
-    pub(super) fn new(source: &Source, lab: &Lab) -> Self {
+    pub(crate) fn new(source: &Source, lab: &Lab) -> Self {
         let config = lab.config().filter(|_| matches!(source, Source::Custom(_)));
         LogCheck {
             logs: config.map_or(InitialLogs::Empty, InitialLogs::new),

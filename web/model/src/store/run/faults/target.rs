@@ -6,7 +6,7 @@ use cluster::view::NetworkFault;
 use raft_core::NodeId;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Target {
+pub(crate) enum Target {
     Process(NodeId),
     Disk(NodeId),
     /// Whether the link from the first node to the second is cut or held.
@@ -17,7 +17,7 @@ pub(super) enum Target {
 
 impl Target {
     /// Returns what an input sets in a cluster of `count` nodes.
-    pub(super) fn all_of(input: &Input, count: u64) -> Vec<Target> {
+    pub(crate) fn all_of(input: &Input, count: u64) -> Vec<Target> {
         use NodeInput::{Crash, CrashAfter, LoseDisk, Pause, Restart, Resume, StallDisk};
         let pairs =
             || (1..=count).flat_map(|a| (1..=count).filter(move |b| a != *b).map(move |b| (a, b)));
@@ -56,7 +56,7 @@ impl Target {
     }
 
     /// Returns the parts that have a fault or a setting of their own.
-    pub(super) fn faulty(cluster: &Cluster) -> Vec<Target> {
+    pub(crate) fn faulty(cluster: &Cluster) -> Vec<Target> {
         let of_network = cluster.network_faults().into_iter().filter_map(|fault| match fault {
             NetworkFault::Cut { from, to } | NetworkFault::LinkHeld { from, to } => {
                 Some(Target::Link(from, to))

@@ -1,6 +1,6 @@
 //! Chooses a random fault.
 
-use crate::store::run::fault_target::Target;
+use crate::store::run::faults::target::Target;
 use cluster::input::{Input, LinkSettings, NetworkInput, NodeInput, Setting};
 use cluster::prng::Prng;
 use raft_core::NodeId;
