@@ -4,6 +4,7 @@ pub(crate) mod history;
 pub(crate) mod inspect;
 pub(crate) mod learn;
 pub(crate) mod lecture;
+pub(crate) mod log_diagram;
 pub(crate) mod menu;
 pub(crate) mod narration;
 pub(crate) mod network;
@@ -12,8 +13,6 @@ pub(crate) mod playback;
 pub(crate) mod share;
 pub(crate) mod toolbar;
 pub(crate) mod widgets;
-
-pub(crate) mod log_diagram;
 
 #[cfg(test)]
 mod diagram_tests;

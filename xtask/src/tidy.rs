@@ -184,14 +184,13 @@ fn the_lock_file_of_the_raft_rs_benchmark_has_the_dependencies_of_bench() {
     }
 }
 
-/// Checks the paths on three pages. Below a heading that names a directory, they are relative to
+/// Checks the paths on two pages. Below a heading that names a directory, they are relative to
 /// that directory unless they start with `/`.
 #[test]
-fn the_file_map_names_only_existing_files() {
+fn the_map_names_only_existing_files() {
     let code_spans = |text: &'static str| text.split('`').skip(1).step_by(2);
     let pages = [
         include_str!("../../ARCHITECTURE.md"),
-        include_str!("../../docs/file-map.md"),
         include_str!("../../docs/recipes.md"),
     ];
     let (mut dir, mut checked) = ("", 0);

@@ -1,4 +1,4 @@
-//! The library: lessons, challenges, scenarios and saved runs.
+//! Learn: lessons, challenges, scenarios and saved runs.
 pub(crate) mod lesson;
 mod search;
 mod topic;

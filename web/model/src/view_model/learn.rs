@@ -1,4 +1,4 @@
-//! The library: lessons, challenges, scenarios by topic, and saved runs.
+//! Learn: lessons, challenges, scenarios by topic, and saved runs.
 pub mod lesson;
 pub mod predict;
 pub mod search;
