@@ -56,7 +56,8 @@ pub enum Search {
     Upcoming(Option<NodeId>),
 }
 
-/// Identifies a series of backoffs. Its rejections all happen while `Match` stays the same in one term.
+/// Identifies a series of backoffs. Its rejections all happen while `Match` stays the same in one
+/// term.
 #[derive(Clone, Copy, PartialEq, Eq)]
 struct Probing {
     leader: NodeId,

@@ -1,5 +1,6 @@
 //! Key steps, the largest step size. They are the author's marks. After the last mark, or once the
-//! user has left the author's run, they are the turning points that the journal finds in the events.
+//! user has left the author's run, they are the turning points that the journal finds in the
+//! events.
 #[cfg(test)]
 mod tests;
 
