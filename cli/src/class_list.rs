@@ -2,6 +2,7 @@
 mod attempts;
 mod cells;
 mod columns;
+mod heading_words;
 mod identifiers;
 mod identity;
 mod link_columns;

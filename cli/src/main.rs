@@ -25,6 +25,7 @@ mod initial_logs;
 mod interrupt;
 mod language;
 mod out_dir;
+mod out_file;
 mod out_of_memory;
 mod outcome;
 mod output;

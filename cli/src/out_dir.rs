@@ -1,6 +1,7 @@
 //! Writes into the directory given with `--out`. The user has not named the files in it, so no
 //! existing file is replaced.
 use crate::files::{self, PathError};
+use crate::out_file;
 use std::path::{Path, PathBuf};
 
 /// Writes each text to its relative path in `dir`. Writes nothing if one of the files exists.
@@ -15,7 +16,7 @@ pub(crate) fn write_all(dir: &Path, texts: &[(String, String)]) -> Result<(), Pa
     for (name, text) in texts {
         let path = dir.join(name);
         files::create_dir(path.parent().unwrap_or(dir))?;
-        files::write(&path, text)?;
+        out_file::write(&path, text)?;
     }
     Ok(())
 }

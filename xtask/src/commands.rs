@@ -1,5 +1,6 @@
 //! Parses the arguments and runs the commands.
 
+use crate::workspace::root;
 use std::{
     ffi::OsString,
     path::{Path, PathBuf},
@@ -14,7 +15,7 @@ use crate::{
     browser::Browser,
     dist,
     licenses::{Licenses, Product},
-    page::{root, target_dir},
+    page::target_dir,
     process::{Binaries, cargo, exit_code, output, run as run_command},
     serve, single_file,
     suite::{self, CargoTest, Scope},

@@ -1,6 +1,7 @@
 //! Builds the site for publication, with a Content-Security-Policy, posters, and a service worker
 //! for offline use.
 
+use crate::workspace::root;
 use std::{
     fs,
     path::{Path, PathBuf},
@@ -13,7 +14,7 @@ use site_sources::CSP;
 use crate::{
     licenses::{Licenses, Product},
     manual, output_dir,
-    page::{self, APP, Profile, files_in, root},
+    page::{self, APP, Profile, files_in},
     process::{Binaries, run},
     scorm_files,
 };

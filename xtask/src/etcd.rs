@@ -1,14 +1,11 @@
 //! Finds what the ignored native tests need: etcd's test scripts, and etcd itself.
 
+use crate::workspace::root;
 use std::{env, ffi::OsString, fs, path::Path, process::Command};
 
 use anyhow::{Result, ensure};
 
-use crate::{
-    apt,
-    page::{root, target_dir},
-    process::output,
-};
+use crate::{apt, page::target_dir, process::output};
 
 /// The environment variable that names the directory of etcd's scripts.
 const SCRIPTS: &str = "RAFTGLASS_ETCD_SCRIPTS";

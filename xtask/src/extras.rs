@@ -1,6 +1,7 @@
 //! The additional steps of `cargo xtask test --all`, for releases and the weekly run: the
 //! exhaustive browser tests, other browsers, site generators, documentation and packages.
 
+use crate::workspace::root;
 use std::{env, path::PathBuf, process::Command};
 
 use anyhow::{Result, ensure};
@@ -9,7 +10,7 @@ use crate::{
     apt::install,
     browser::Browser,
     output_dir,
-    page::{root, target_dir},
+    page::target_dir,
     process::{cargo, is_installed, node_program, run},
     report::Report,
     suite::{ALL, browser_tests},

@@ -1,5 +1,6 @@
 //! Tests of the scripts and the nginx configuration in `hosting/`, and of the workflows.
 
+use crate::workspace::root;
 use std::{env, fs, process};
 
 use anyhow::Result;
@@ -7,7 +8,7 @@ use anyhow::Result;
 use crate::{
     extras::{DEBIAN_PACKAGES, TRUNK_VERSION},
     manual,
-    page::{MODULE, copy_index, copy_static, files_in, root},
+    page::{MODULE, copy_index, copy_static, files_in},
 };
 
 /// Returns the text of a file of the repository.
@@ -139,10 +140,8 @@ mod scripts {
 
     use anyhow::Result;
 
-    use crate::{
-        page::root,
-        process::{is_installed, output},
-    };
+    use crate::process::{is_installed, output};
+    use crate::workspace::root;
 
     /// A temporary directory with a repository `work`, its remote `origin`, and a site `dist`.
     struct Checkout(PathBuf);

@@ -1,11 +1,12 @@
 //! Runs ESLint on the JavaScript files, and TypeScript on those that start with `// @ts-check`.
 
+use crate::workspace::root;
 use std::{fs, process::Command};
 
 use anyhow::{Result, ensure};
 
 use crate::{
-    page::{root, target_dir},
+    page::target_dir,
     process::{all, is_installed, node_program, run},
 };
 

@@ -1,5 +1,6 @@
 //! Collects the licence texts and notices that every distributed copy of Raftglass must include.
 
+use crate::workspace::root;
 use std::{
     collections::BTreeSet,
     fs,
@@ -10,7 +11,7 @@ use anyhow::{Context, Result, bail};
 use serde_json::Value;
 
 use crate::{
-    page::{LOGS, MODULE, PUZZLE, TARGET, root},
+    page::{LOGS, MODULE, PUZZLE, TARGET},
     process::{cargo, output},
 };
 

@@ -10,12 +10,12 @@ mod tables;
 #[cfg(test)]
 mod tests;
 
+use crate::workspace::root;
 use std::collections::{BTreeMap, BTreeSet};
 use std::{env, fs, path::Path};
 
 use anyhow::{Context, Result, ensure};
 
-use crate::page::root;
 use links::{Links, file_name, image_name, translation};
 use render::Body;
 

@@ -1,6 +1,7 @@
 //! Guards the output directory of `cargo xtask build`, so that a build deletes only the files of an
 //! earlier build.
 
+use crate::workspace::root;
 use std::{collections::BTreeSet, fs, path::Path};
 
 use anyhow::{Context, Result, bail};
@@ -8,7 +9,7 @@ use walkdir::WalkDir;
 
 use crate::{
     manual,
-    page::{APP, MODULE, root},
+    page::{APP, MODULE},
 };
 
 /// The top-level files that a build generates instead of copying them from `static/`.

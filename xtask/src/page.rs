@@ -2,6 +2,7 @@
 //! they load is in [`APP`]: the compiled modules with their JavaScript, styles, translations,
 //! scenarios, lessons and challenges.
 
+use crate::workspace::root;
 use std::collections::BTreeMap;
 use std::{
     env, fs,
@@ -93,13 +94,6 @@ pub(crate) enum Profile {
     Serve,
     /// Optimized for size, for publication.
     Page,
-}
-
-/// Returns the root directory of the workspace.
-pub(crate) fn root() -> PathBuf {
-    let xtask = env::var_os("CARGO_MANIFEST_DIR")
-        .map_or_else(|| env!("CARGO_MANIFEST_DIR").into(), PathBuf::from);
-    xtask.parent().map(Path::to_path_buf).unwrap_or(xtask)
 }
 
 /// Returns cargo's target directory.

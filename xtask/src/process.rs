@@ -1,5 +1,6 @@
 //! Runs other programs.
 
+use crate::workspace::root;
 use std::{
     env,
     process::{Command, ExitCode, Stdio},
@@ -7,7 +8,7 @@ use std::{
 
 use anyhow::{Context, Result, bail, ensure};
 
-use crate::page::{root, target_dir};
+use crate::page::target_dir;
 
 /// Returns a command for the cargo that started xtask, with the workspace root as its directory.
 pub(crate) fn cargo() -> Command {

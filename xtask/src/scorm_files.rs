@@ -162,7 +162,7 @@ fn linked_scenario_files(text: &str) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::page::root;
+    use crate::workspace::root;
 
     #[test]
     fn lessons_and_other_pages_are_parts_of_their_own() -> Result<()> {

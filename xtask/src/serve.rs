@@ -1,6 +1,7 @@
 //! `cargo xtask serve`: serves the web app locally, and rebuilds and reloads it when a file
 //! changes.
 
+use crate::workspace::root;
 use std::{
     fs,
     path::{Path, PathBuf},
@@ -13,7 +14,7 @@ use anyhow::{Result, anyhow};
 use tiny_http::{Request, Response, Server};
 use walkdir::{DirEntry, WalkDir};
 
-use crate::page::{self, Profile, modified, root, target_dir};
+use crate::page::{self, Profile, modified, target_dir};
 
 /// The default for `--port`.
 pub(crate) const PORT: u16 = 8080;
@@ -192,8 +193,9 @@ mod tests {
 
     #[test]
     fn every_crate_of_the_site_is_watched() -> anyhow::Result<()> {
-        use crate::page::{LOGS, MODULE, PUZZLE, root};
+        use crate::page::{LOGS, MODULE, PUZZLE};
         use crate::process::{cargo, output};
+        use crate::workspace::root;
 
         let mut tree = cargo();
         tree.args(["tree", "--edges=normal,build", "--prefix=none"]);

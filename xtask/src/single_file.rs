@@ -3,6 +3,7 @@
 //! A page from `file://` may neither fetch nor import other files, so everything is embedded. Its
 //! policy allows only the embedded scripts and styles, by hash.
 
+use crate::workspace::root;
 use std::{
     fs,
     path::{Path, PathBuf},
@@ -14,7 +15,7 @@ use base64::{Engine, prelude::BASE64_STANDARD};
 use crate::{
     dist::{self, integrity},
     licenses,
-    page::{MODULE, files_in, root},
+    page::{MODULE, files_in},
 };
 
 /// A script that serves the embedded files in place of the network, and defines what `boot.js`

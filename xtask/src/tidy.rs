@@ -10,8 +10,8 @@ use serde_json::Value;
 use walkdir::{DirEntry, WalkDir};
 
 use crate::{
-    page::root,
     process::{cargo, output},
+    workspace::root,
 };
 
 /// rustfmt's `max_width`, which rustfmt itself does not apply to comments.

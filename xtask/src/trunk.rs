@@ -62,7 +62,7 @@ mod tests {
         let watched: Vec<&str> = list.split('"').skip(1).step_by(2).collect();
         assert_eq!(watched, site_sources::PATHS);
         for path in watched {
-            assert!(page::root().join(path).exists(), "{path}");
+            assert!(crate::workspace::root().join(path).exists(), "{path}");
         }
     }
 }

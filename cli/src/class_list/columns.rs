@@ -1,11 +1,11 @@
 //! Finds the header of a table, and the columns that identify a student.
+use super::heading_words::words;
 use super::identifiers::{IdKind, bare_address, is_placeholder, kind_of_address, kind_of_id};
 use super::partners::is_partner_heading;
 use super::records::{self, Record};
 use super::time::looks_like_time;
 use super::{Identifier, PageUrl, links, mail, names, recipients};
 use std::collections::BTreeSet;
-use unicode_normalization::UnicodeNormalization;
 
 /// The number of records at the start of a file that are searched for a header.
 const MAX_TITLE_ROWS: usize = 30;
@@ -57,10 +57,6 @@ const HEADINGS: [(Column, &str); 7] = [
         "name,names,your name,student name,student,students,who,nom,nombre,nome,naam,氏名,名前,学生",
     ),
 ];
-
-/// The characters of all known headings that have two forms. The lists have the simplified ones.
-const TRADITIONAL: &str = "學號郵電戶稱鏈連結線饋評語確時間記後";
-const SIMPLIFIED: &str = "学号邮电户称链连结线馈评语确时间记后";
 
 /// Headings that identify a column only if they are the whole cell.
 const WHOLE_CELL_ONLY: [&str; 7] = ["student", "students", "who", "名", "姓", "学生", "nombre"];
@@ -338,23 +334,6 @@ pub(super) fn is_among(heading: &str, headings: &str) -> bool {
 
 pub(super) fn has_link(cell: &str) -> bool {
     !links::find(cell).is_empty() || PageUrl::find(cell).is_some()
-}
-
-/// Returns the words of a heading in lower case, separated by single spaces. Digits are dropped,
-/// because forms number their questions.
-pub(super) fn words(cell: &str) -> String {
-    let cell = String::from_iter(cell.nfc().map(simplified));
-    let words = cell.split(|c: char| !c.is_alphabetic());
-    let words = Vec::from_iter(words.filter(|word| !word.is_empty()));
-    words.join(" ").to_lowercase()
-}
-
-fn simplified(c: char) -> char {
-    if c.is_ascii() {
-        return c;
-    }
-    let mut pairs = TRADITIONAL.chars().zip(SIMPLIFIED.chars());
-    pairs.find(|(traditional, _)| *traditional == c).map_or(c, |(_, simplified)| simplified)
 }
 
 fn contains_heading(words: &str, heading: &str) -> bool {

@@ -1,5 +1,6 @@
 //! Recognizes the columns of a second student in a row, who gets no entry.
-use super::columns::words;
+
+use super::heading_words::words;
 
 /// Whether `heading` is like *Partner*, or like *Name 2* in a table that also has *Name 1*.
 /// Microsoft Forms has *Name* and *Name2* for the same student.

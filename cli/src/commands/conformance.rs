@@ -2,6 +2,7 @@
 use crate::error::CliError;
 use crate::etcd_script;
 use crate::files::{self, PathError};
+use crate::out_file;
 use crate::outcome::Outcome;
 use crate::panics;
 use clap::Args;
@@ -70,7 +71,7 @@ fn rewrite(file: &Path, probe: ProbeStrategy) -> Result<(), PathError> {
     if !files::is_regular(file) {
         print!("{new}");
     } else if new != old {
-        files::write(file, &new)?;
+        out_file::write(file, &new)?;
         println!("{}: rewritten", files::name(file));
     }
     Ok(())

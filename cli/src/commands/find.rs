@@ -3,6 +3,7 @@
 use crate::error::CliError;
 use crate::files;
 use crate::interrupt;
+use crate::out_file;
 use crate::outcome::Outcome;
 use crate::panics::{self, catch_with_location};
 use crate::progress::Progress;
@@ -116,7 +117,7 @@ fn write_script(options: &Options, search: &Search, found: &Found) -> Result<Out
         print!("{script}");
         return Ok(Outcome::Passed);
     };
-    if let Err(error) = files::write(path, &script) {
+    if let Err(error) = out_file::write(path, &script) {
         // Print the script, so that the result of the search is not lost.
         print!("{script}");
         return Err(CliError::Out(error));

@@ -1,6 +1,7 @@
 //! `raftglass fmt`: formats scenarios in the canonical form.
 use crate::error::CliError;
 use crate::files;
+use crate::out_file;
 use crate::outcome::Outcome;
 use crate::script::format_errors;
 use clap::Args;
@@ -55,7 +56,7 @@ fn format_file(file: &Path, options: &Options) -> Result<(), CliError> {
         if options.check {
             return Err(CliError::Failed(format!("{name}: needs formatting")));
         }
-        files::write(file, &new)?;
+        out_file::write(file, &new)?;
         println!("{name}: formatted");
     }
     Ok(())

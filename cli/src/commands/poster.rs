@@ -1,6 +1,6 @@
 //! `raftglass poster`: draws the state of a run as an SVG.
 use crate::error::CliError;
-use crate::files;
+use crate::out_file;
 use crate::outcome::Outcome;
 use crate::script::{check_completed, play_file, resolve_position};
 use clap::Args;
@@ -31,6 +31,6 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     }
     let name = file.file_stem().unwrap_or_default().to_string_lossy();
     let picture = course::poster::svg(run.timeline.lab(), &name);
-    files::write_output(options.out.as_deref(), &picture)?;
+    out_file::write_output(options.out.as_deref(), &picture)?;
     Ok(Outcome::Passed)
 }

@@ -1,6 +1,7 @@
 //! `raftglass trace`: writes a run as a log for ShiViz or as JSON lines.
 use crate::error::CliError;
-use crate::files::{self, PathError};
+use crate::files::PathError;
+use crate::out_file;
 use crate::outcome::Outcome;
 use crate::output;
 use crate::script::{check_completed, play_file, resolve_position};
@@ -48,7 +49,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
         Format::Shiviz => shiviz(&trace),
         Format::Jsonl => output::escape_json(&jsonl(&trace)),
     };
-    files::write_output(options.out.as_deref(), &text)?;
+    out_file::write_output(options.out.as_deref(), &text)?;
     check_completed(file, failure)?;
     Ok(Outcome::Passed)
 }

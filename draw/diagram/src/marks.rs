@@ -3,6 +3,7 @@
 //! Shapes and values have fixed places, which the layout has reserved. Every other text is written
 //! only where its [`canvas::Canvas`] is free.
 pub mod legend;
+mod placed;
 
 pub(crate) mod mark;
 pub(crate) mod network;

@@ -9,13 +9,14 @@ mod ranking;
 pub mod released;
 mod text;
 
+pub use crate::function::is_method_of_progress;
 pub(crate) use changes::main_change;
 pub use changes::{Change, NetChange};
 pub use channel::Channel;
 pub use cursor::{Cursor, Stride};
 pub use etcd_map::text::name as call_name;
 pub use moment::{Interval, Moment};
-pub use node_state::{AtCall, NodeState, is_method_of_progress};
+pub use node_state::{AtCall, NodeState};
 pub use ranking::is_dispatcher;
 pub use text::FunctionText;
 

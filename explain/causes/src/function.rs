@@ -1,6 +1,12 @@
 //! The names of all traced functions. Write them as `function::send`, because an imported constant
 //! in lower case would capture a variable of that name.
 
+use raft_core::calls::Call;
+
 pub use cluster::function_names::*;
 pub use raft_core::calls::name::Name;
 pub use raft_core::function_names::*;
+
+pub fn is_method_of_progress(call: &Call) -> bool {
+    call.function.file.ends_with("progress.rs")
+}

@@ -162,3 +162,6 @@ fn count_while<T: Clone>(items: &Vector<T>, test: impl Fn(&T) -> bool) -> usize 
     let order = |it: &T| if test(it) { Ordering::Less } else { Ordering::Greater };
     items.binary_search_by(order).unwrap_or_else(|count| count)
 }
+
+/// The first and the last millisecond of some virtual time.
+pub type Period = (u64, u64);

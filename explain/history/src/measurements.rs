@@ -10,13 +10,11 @@ pub use slices::{NodeState, Reading, Slices};
 use super::happening::Happening;
 use super::periods::BadPeriods;
 use super::replay::Step;
+use crate::Period;
 use cluster::event::{ClientEvent, Event, LabEvent, MachineEvent, NodeEvent, SettingEffect};
 use cluster::input::{Input, NodeInput, RequestId};
 use imbl::{OrdMap, Vector};
 use raft_core::{NodeId, StateType, Term};
-
-/// The first and the last millisecond of some virtual time.
-pub type Period = (u64, u64);
 
 /// A client's request to write. A plain proposal has no response, so it is not measured.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -15,7 +15,7 @@ pub(super) use finder::PeriodFinder;
 pub(super) use outages::{Outage, Trigger};
 pub(super) use waits::{Trouble, Wait};
 
-use super::measurements::Period;
+use crate::Period;
 use std::sync::Arc;
 
 /// A write is slow if it takes longer than this. With the default settings, even a forwarded write

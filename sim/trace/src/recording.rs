@@ -6,6 +6,7 @@
 //! happened. [`crate::read`] parses the format that `docs/your-raft.md` defines.
 mod check;
 mod coverage;
+mod finding;
 mod in_flight;
 mod indexed_trace;
 mod liveness;
@@ -23,7 +24,7 @@ mod majority_tests;
 mod tests;
 
 pub use check::CHECKED_INVARIANTS;
-pub use indexed_trace::Finding;
+pub use finding::Finding;
 pub use liveness::Liveness;
 pub use majority::MAJORITY_INVARIANTS;
 

@@ -221,7 +221,6 @@ fn names_of_site_file(json: &str) -> Option<BTreeMap<String, String>> {
 /// Appends a piece of a text. A Chinese text has spaces around a placeholder for the sake of Latin
 /// letters and digits, but none belongs between two Chinese characters.
 fn push_closed_up(text: &mut String, piece: &str) {
-    let is_chinese = crate::rich_text::is_chinese;
     let (start, end) = (text.trim_end_matches(' '), piece.trim_start_matches(' '));
     if start.ends_with(is_chinese) && end.starts_with(is_chinese) {
         text.truncate(start.len());
@@ -245,6 +244,11 @@ macro_rules! args {
     ($($name:ident $(= $value:expr)?),* $(,)?) => {
         &[$((stringify!($name), $crate::args!(@value $name $($value)?))),*][..]
     };
+}
+
+pub(crate) fn is_chinese(c: char) -> bool {
+    // The CJK blocks start here. Earlier characters include English punctuation, such as ’.
+    c >= '\u{2e80}'
 }
 
 #[cfg(test)]

@@ -12,6 +12,7 @@
 
 use crate::Locale;
 use crate::keys::{self, Key};
+use crate::locale::is_chinese;
 
 /// A run of text with one style.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -167,11 +168,6 @@ pub fn close_up(template: &str, name: &str, phrase: &str) -> String {
         after = after.trim_start();
     }
     format!("{before}{placeholder}{}", close_up(after, name, phrase))
-}
-
-pub(crate) fn is_chinese(c: char) -> bool {
-    // The CJK blocks start here. Earlier characters include English punctuation, such as ’.
-    c >= '\u{2e80}'
 }
 
 /// Appends `text` as a plain segment unless it is empty.

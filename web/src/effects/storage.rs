@@ -1,7 +1,8 @@
 //! The browser's `localStorage` and `sessionStorage`.
 use super::window;
 use model::store::base::options::Options;
-use model::store::storage::tab::{self, Arrival};
+use model::store::storage::arrival::Arrival;
+use model::store::storage::tab;
 use model::store::storage::{NotSaved, Storage};
 use web_sys::PerformanceNavigation;
 

@@ -1,11 +1,12 @@
 //! The functions exported to JavaScript: `mount`, `needs`, `learn`, and the `Handle` that `mount`
 //! returns.
+use crate::app::mailbox::Mailbox;
 use crate::app::{AppProps, Msg, Reply};
 use crate::crash_report;
 use crate::effects;
 use crate::host::api::{ApiError, Argument, Call};
 use crate::host::events;
-use crate::host::roots::{Mailbox, Root};
+use crate::host::roots::Root;
 use js_sys::{Array, Function, Object, Promise, Reflect};
 use model::action::Action;
 use model::assets;

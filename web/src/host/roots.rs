@@ -3,12 +3,11 @@
 //! Yew never frees a root element or its listeners, even after its component is destroyed. An
 //! unmounted root is therefore emptied and reused, so that mounting and unmounting repeatedly does
 //! not leak memory.
+use crate::app::mailbox::Mailbox;
 use crate::app::{App, AppProps, Msg};
 use std::cell::RefCell;
-use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use web_sys::Element;
-use yew::html::Scope;
 use yew::{AppHandle, Component, Context, Html, html};
 
 thread_local! {
@@ -85,38 +84,5 @@ impl Component for Slot {
             Some(app) => html! { <App key={self.key} ..app /> },
             None => Html::default(),
         }
-    }
-}
-
-/// Delivers messages to an app, and queues them until its component exists.
-#[derive(Clone, Default)]
-pub(crate) struct Mailbox(Rc<RefCell<MailboxState>>);
-
-#[derive(Default)]
-struct MailboxState {
-    app: Option<Scope<App>>,
-    queued: Vec<Msg>,
-}
-
-impl Mailbox {
-    fn send(&self, message: Msg) {
-        let mut state = self.0.borrow_mut();
-        match &state.app {
-            Some(app) => app.send_message(message),
-            None => state.queued.push(message),
-        }
-    }
-
-    /// Connects the component and delivers the queued messages.
-    pub(crate) fn connect(&self, app: &Scope<App>) {
-        let queued = self.0.take().queued;
-        self.0.borrow_mut().app = Some(app.clone());
-        app.send_message_batch(queued);
-    }
-}
-
-impl PartialEq for Mailbox {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
     }
 }

@@ -1,6 +1,7 @@
 //! Gives each example that the manual links to a page, which shows its files and offers them for
 //! download. A reader of the site might not have the repository.
 
+use crate::workspace::root;
 use std::fmt::Write;
 
 use anyhow::Result;
@@ -9,7 +10,6 @@ use bilingual::html::escape;
 use super::links::last_segment;
 use super::render::Body;
 use super::{Files, read};
-use crate::page::root;
 
 /// The directories whose files a reader copies or adapts.
 const DIRECTORIES: [&str; 6] =

@@ -19,6 +19,7 @@ mod worker;
 use crate::class_list;
 use crate::error::CliError;
 use crate::files;
+use crate::out_file;
 use crate::outcome::Outcome;
 use assignment::Assignment;
 use grade::Grade;
@@ -75,7 +76,7 @@ pub(super) fn run(
     let mut messages = Messages::default();
     let grades = grade_class(file, &library, dirs, assignment, format, reading, &mut messages);
     let written = grades.and_then(|grades| {
-        files::write_output(out, &grades.output)?;
+        out_file::write_output(out, &grades.output)?;
         Ok(grades)
     });
     // The messages follow the grades, which can fill a terminal. They can also explain an error.

@@ -1,6 +1,7 @@
 //! Writes a failed run as a script, shrinks it, and replays it.
 use crate::files::{self, PathError};
 use crate::out_dir;
+use crate::out_file;
 use crate::panics::catch;
 use crate::script::describe_violation;
 use cluster::ClusterConfig;
@@ -58,7 +59,7 @@ impl Failure {
     }
 
     fn save(&self, path: &Path) -> Result<(), PathError> {
-        files::write(path, &self.script())
+        out_file::write(path, &self.script())
     }
 
     fn description(&self) -> String {

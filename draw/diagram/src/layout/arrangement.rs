@@ -1,5 +1,4 @@
 //! The possible arrangements of a pane, and the order in which they are tried.
-use super::columns::FLAT_COMMAND_WIDTH;
 use super::geometry::PaneSize;
 use super::scale::Scale;
 use crate::content::demand::Demand;
@@ -227,3 +226,6 @@ pub(super) fn candidates(pane: PaneKind, demand: &Demand) -> Vec<Arrangement> {
     let fitting = forms.iter().map(|form| Arrangement { scrolls: false, ..*form });
     fitting.chain(forms.iter().copied().filter(|form| form.scrolls)).collect()
 }
+
+/// The room for a command in a flat cell that is not widened.
+pub(super) const FLAT_COMMAND_WIDTH: i32 = 37;

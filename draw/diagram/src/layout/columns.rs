@@ -9,8 +9,6 @@ use sorting::SortWithKey;
 
 /// The minimum width of a last column that has no entry, only a caret and an index.
 const MIN_SPARE_WIDTH: i32 = 16;
-/// The room for a command in a flat cell that is not widened.
-pub(super) const FLAT_COMMAND_WIDTH: i32 = 37;
 /// The space after the last column.
 const END_MARGIN: i32 = 2;
 /// The distance from the first column to the place of index 0.

@@ -5,8 +5,8 @@ mod opened;
 mod thin;
 mod wide;
 
-use super::arrangement::{Arrangement, CellSize, LaneForm};
-use super::columns::{Cell, FLAT_COMMAND_WIDTH};
+use super::arrangement::{Arrangement, CellSize, FLAT_COMMAND_WIDTH, LaneForm};
+use super::columns::Cell;
 use super::geometry::{Point, Rect};
 use super::words::{Slots, Words};
 use crate::content::demand::{Demand, LaneDemand};

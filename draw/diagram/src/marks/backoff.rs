@@ -1,8 +1,8 @@
 //! The shapes of a backoff: the checks at the follower's cells, the arcs of `Next` in its strip,
 //! and each node's search in its own log.
 use super::canvas::Canvas;
-use super::lane::Placed;
 use super::mark::{Group, Role, Shape};
+use super::placed::Placed;
 use super::strip::row_above_cells;
 use super::symbol::Symbol;
 use crate::content::backoff::Probes;

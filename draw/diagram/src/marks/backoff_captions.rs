@@ -3,8 +3,8 @@
 use super::backoff::{SIGN_RADIUS, class_of, sign_area, sign_place};
 use super::canvas::Canvas;
 use super::captions::min_x;
-use super::lane::Placed;
 use super::mark::{Group, Role, Text, ink_of};
+use super::placed::Placed;
 use super::strip::row_above_cells;
 use super::symbol::Symbol;
 use crate::content::caption::{Anchor, Caption};

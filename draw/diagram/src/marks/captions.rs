@@ -5,8 +5,8 @@
 use super::backoff_captions::{self, is_of_backoff};
 use super::canvas::Canvas;
 use super::cell::shows_command;
-use super::lane::Placed;
 use super::mark::{Group, Role, Text, ink, ink_of};
+use super::placed::Placed;
 use super::strip::row_above_cells;
 use super::symbol::Symbol;
 use crate::content::caption::{Anchor, Caption};

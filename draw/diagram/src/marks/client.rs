@@ -1,7 +1,7 @@
 //! A client: under its node in a tall lane, and otherwise in the ruler.
 use super::canvas::Canvas;
-use super::lane::Placed;
 use super::mark::{Group, Role, Text, ink, ink_of};
+use super::placed::Placed;
 use super::symbol::Symbol;
 use crate::content::client::Client;
 use crate::content::style::Tone;

@@ -1,7 +1,7 @@
 //! A count for which there is no side panel.
 use super::canvas::Canvas;
-use super::lane::Placed;
 use super::mark::{Group, Role, Text, ink_of};
+use super::placed::Placed;
 use crate::content::counts::CountColumn;
 use crate::content::labels;
 use crate::content::lane::Lane;

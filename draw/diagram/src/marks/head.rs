@@ -1,8 +1,8 @@
 //! The left part of a lane: the node's disc, its role, its term, its status and its values.
 use super::canvas::Canvas;
 use super::captions;
-use super::lane::Placed;
 use super::mark::{Group, Role, Shape, Target, Text, ink};
+use super::placed::Placed;
 use super::vm::RingVm;
 use crate::content::picture::Picture;
 use crate::content::style::{Hue, RoleStyle};

@@ -1,39 +1,18 @@
 //! Draws a lane: first the marks that have fixed places, and then the texts that can be shortened,
 //! moved or omitted.
 use super::canvas::Canvas;
+use super::placed::Placed;
 use super::vm::{Ground, HeadVm, LaneVm};
 use super::{backoff, captions, client, count_line, head, log, places, strip, thin};
-use crate::content::lane::Lane;
 use crate::content::picture::Picture;
 use crate::content::screen_reader;
 use crate::content::style::RoleStyle;
 use crate::layout::Layout;
 use crate::layout::geometry::{Point, Rect};
-use crate::layout::rows::Rows;
 use i18n::{args, keys};
 
 /// The height at the top of a lane that is reserved for its border.
 const BORDER_HEIGHT: i32 = 2;
-
-/// A lane's content together with its layout.
-#[derive(Clone, Copy)]
-pub(super) struct Placed<'a> {
-    pub picture: &'a Picture<'a>,
-    pub layout: &'a Layout,
-    pub lane: &'a Lane,
-    pub rows: &'a Rows,
-}
-
-impl Placed<'_> {
-    pub(super) fn is_narrow(&self) -> bool {
-        self.layout.is_narrow()
-    }
-
-    /// Returns the centre line of the cells.
-    pub(super) fn cells_y(&self) -> i32 {
-        self.rows.cells + self.rows.cell_height / 2
-    }
-}
 
 pub(super) fn draw(picture: &Picture, layout: &Layout, row: usize) -> Canvas {
     let placed =

@@ -1,8 +1,8 @@
 //! The shapes of a log: its cells, its folds, the shelf of `Storage` and the bars.
 use super::canvas::Canvas;
 use super::cell::{Fate, cell, removed_dots};
-use super::lane::Placed;
 use super::mark::{Group, Role, Shape, Target, Text, ink};
+use super::placed::Placed;
 use super::symbol::Symbol;
 use crate::content::deleted::Deleted;
 use crate::content::entries::{Entry, Snapshot};

@@ -1,9 +1,9 @@
 //! The three rows of an opened lane, the shading under `unstable`, and the line above the WAL.
 use super::canvas::Canvas;
 use super::cell::Fate;
-use super::lane::Placed;
 use super::log;
 use super::mark::{Group, Role, Text, ink, ink_of};
+use super::placed::Placed;
 use super::symbol::Symbol;
 use crate::content::entries::Entry;
 use crate::content::places::{Places, Row, STORAGE, State, UNSTABLE, WAL};

@@ -1,8 +1,8 @@
 //! The row above a log, which shows the leader's `Progress` for that node.
 use super::canvas::Canvas;
 use super::head::word;
-use super::lane::Placed;
 use super::mark::{Group, Role, Text, ink};
+use super::placed::Placed;
 use super::symbol::Symbol;
 use crate::content::index_set::Span;
 use crate::content::progress::Progress;

@@ -1,9 +1,9 @@
 //! A thin line: a name, a role, the terms of the log and the bars.
 use super::canvas::Canvas;
 use super::cell::durability_class;
-use super::lane::Placed;
 use super::log;
 use super::mark::{Group, Role, Shape, Target, Text, ink};
+use super::placed::Placed;
 use super::symbol::Symbol;
 use crate::content::thin::Thin;
 use crate::layout::geometry::Point;

@@ -1,4 +1,5 @@
 //! Explains a single finding: what happened, why, how certain that is, and what to do.
+use super::Explanation;
 use super::format::format_value;
 use super::recovery::add_outcome;
 use super::templates::{self, finding_templates};
@@ -6,23 +7,6 @@ use crate::analysis::Analysis;
 use crate::finding::{Certainty, Finding, Value};
 use crate::placeholder::Placeholder;
 use bilingual::{Args, Language};
-
-/// A finding as text. Member names are enclosed in `**`, and commands in backticks.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Explanation {
-    /// What happened.
-    pub headline: String,
-    /// Why there was no leader, or why the finding is harmless.
-    pub why: String,
-    /// How certain the finding is, and which missing log would settle it.
-    pub sure: String,
-    /// Other possible causes and how to rule them out or, for a proved finding, what the logs
-    /// cannot tell. Empty if there is nothing to add.
-    pub unlike: String,
-    /// What an operator should do. A step that can lose data appears only if the logs show that its
-    /// precondition holds, and follows a backup.
-    pub remedy: String,
-}
 
 impl Analysis {
     /// Explains one of this analysis's findings in the given language.

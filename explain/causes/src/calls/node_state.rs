@@ -5,6 +5,7 @@
 
 use super::{Calls, Change};
 use crate::function;
+use crate::function::is_method_of_progress;
 use crate::origin::message_argument;
 use cluster::view::{EntryView, MessageText, NodeView, ProgressView, StorageView};
 use raft_core::calls::{Call, Value};
@@ -266,10 +267,6 @@ fn assign_to_progress(row: &mut ProgressView, field: &str, value: &Value) -> Opt
 
 fn variant<T: raft_core::calls::ToValue, const N: usize>(all: [T; N], value: &Value) -> Option<T> {
     all.into_iter().find(|it| it.to_value() == *value)
-}
-
-pub fn is_method_of_progress(call: &Call) -> bool {
-    call.function.file.ends_with("progress.rs")
 }
 
 impl Calls {

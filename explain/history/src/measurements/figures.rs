@@ -1,6 +1,7 @@
 //! Sums up the measurements of a period.
 
-use super::{Measurements, Period, Response};
+use super::{Measurements, Response};
+use crate::Period;
 use crate::periods::SLOW_MS;
 use i18n::{Locale, args, keys};
 

@@ -1,7 +1,6 @@
 //! Jobs, the units of work of a host's main loop and storage threads, and the stages that each job
 //! needs.
 use super::node::{Answer, HandledReady};
-use super::server::ToApply;
 use crate::config::HostKind;
 use crate::event::StageWork;
 use crate::view::HostStage::{self, *};
@@ -326,4 +325,11 @@ impl Job {
             heartbeats_only: self.heartbeats_only,
         }
     }
+}
+
+/// The value that `applyc` carries. It has either entries or a snapshot.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct ToApply {
+    pub(super) entries: Vec<Entry>,
+    pub(super) snapshot: Option<Snapshot>,
 }

@@ -2,7 +2,7 @@
 //!
 //! The stages are those of [`ready_loop`](super::ready_loop), and the apply thread stands for the
 //! goroutine that runs `applyAll`. docs/etcd-map.md lists the differences from etcd.
-use super::job::{Job, Source};
+use super::job::{Job, Source, ToApply};
 use super::node::Case::{Advancec, Readyc};
 use super::raft_node::RaftNode;
 use super::snapshots::SaveStage::{SaveFile, SaveRecord};
@@ -16,17 +16,10 @@ use crate::view::HostStage::{
 use crate::view::{ApplycView, HostThread};
 use crate::wal::SnapshotOrigin::Received;
 use raft_core::EntryType::{self, EntryConfChange, EntryConfChangeV2};
-use raft_core::{Entry, Index, Snapshot};
+use raft_core::Index;
 use std::collections::VecDeque;
 
 const APPLIER: Actor = Actor::Thread(HostThread::Apply);
-
-/// The value that `applyc` carries. It has either entries or a snapshot.
-#[derive(Clone, Debug, PartialEq)]
-pub(super) struct ToApply {
-    pub(super) entries: Vec<Entry>,
-    pub(super) snapshot: Option<Snapshot>,
-}
 
 impl RaftNode<'_> {
     /// Runs one stage of a Ready.

@@ -3,6 +3,7 @@
 use super::STEP_MS;
 use super::check::TraceChecker;
 use super::coverage::covered_invariants;
+use super::finding::Finding;
 use super::in_flight::{MessageLink, link_messages};
 use super::liveness::{Liveness, LivenessWatch};
 use super::majority::{MAJORITY_INVARIANTS, Tally};
@@ -16,19 +17,6 @@ use raft_core::ConfState;
 use sorting::SortWithKey;
 use std::ops::Range;
 use std::sync::Arc;
-
-/// An invariant violation and its location in a trace.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Finding {
-    /// The number of the line that reveals the violation, from 1.
-    pub line: usize,
-    /// The position at which a timeline that plays the trace shows the violation.
-    pub position: usize,
-    /// The invariant and the evidence.
-    pub violation: Violation,
-    /// The index of the record that reveals the violation.
-    record: usize,
-}
 
 /// A parsed trace, indexed by step and checked for violations.
 #[derive(Debug, PartialEq)]

@@ -2,6 +2,7 @@
 //! and the catalogue of built-in lessons and scenarios.
 
 pub mod catalogue;
+pub mod digest;
 pub mod lines;
 pub mod notice;
 pub mod options;
@@ -12,3 +13,12 @@ pub mod scenarios;
 pub mod speed;
 pub(crate) mod stories;
 pub mod tabs;
+
+/// Returns the value in `all` whose name, according to `as_str`, is `name`.
+pub(crate) fn find_by_name<T: Copy>(
+    all: &[T],
+    as_str: fn(T) -> &'static str,
+    name: &str,
+) -> Option<T> {
+    all.iter().copied().find(|value| as_str(*value) == name)
+}

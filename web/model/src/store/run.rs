@@ -21,7 +21,7 @@ use crate::store::base::options::Options;
 use crate::store::base::saving::SaveState;
 use crate::store::base::scenarios::{DEFAULT_SCENARIO, START_SCENARIO, is_built_in_scenario};
 use ::history::HistoryReader;
-use ::history::measurements::Period;
+use ::history::Period;
 use causes::why::Answer;
 use compare::Comparison;
 use demonstrations::Demonstrations;

@@ -4,6 +4,7 @@
 //! share. What a tab shows is in its `sessionStorage`, so that a reload or Back restores it.
 
 pub mod address;
+pub mod arrival;
 pub mod backup;
 pub mod lecture_url;
 pub mod lectures;
@@ -15,7 +16,8 @@ pub mod tab;
 mod tests;
 pub mod thumbnail;
 
-use crate::store::base::saving::{Digest, SaveProblem};
+use super::base::digest::Digest;
+use crate::store::base::saving::SaveProblem;
 use crate::store::study::StudyState;
 use crate::store::study::lesson_progress::LessonProgress;
 use address::{Address, Followed, Occasion};

@@ -9,6 +9,7 @@ use crate::components::lecture::slide_text::slide_text;
 use crate::components::lecture::title_slide::{card_counter, counter};
 use crate::components::widgets::button::{Button, on_single_click};
 use crate::components::widgets::focus::{reveal_in, use_focused_heading};
+use crate::components::widgets::rich_text::styled;
 use model::action::{Direction, Export, Study};
 use model::i18n::{args, keys};
 use model::view_model::learn::lesson::{
@@ -321,27 +322,6 @@ fn with_key_hints(text: &str) -> Html {
 
 fn inline(span: &Inline) -> Html {
     styled(span, with_key_hints)
-}
-
-/// Renders a span, and its plain text with `plain`.
-pub(crate) fn styled(span: &Inline, plain: fn(&str) -> Html) -> Html {
-    match span {
-        Inline::Text(text) => plain(text),
-        Inline::Emphasis(text) => html! { <em>{ text.clone() }</em> },
-        Inline::Strong(text) => {
-            // Every second part is a code span.
-            let spans = [Inline::Text, Inline::Code];
-            let mut parts = Vec::new();
-            for (at, part) in text.split('`').enumerate() {
-                parts.push(styled(&spans[at % 2](part.to_owned()), plain));
-            }
-            html! { <strong>{ parts }</strong> }
-        }
-        Inline::Code(text) => html! { <code>{ text.clone() }</code> },
-        Inline::Link { text, to } => {
-            html! { <a href={to.clone()} target="_blank" rel="noreferrer">{ text.clone() }</a> }
-        }
-    }
 }
 
 /// Renders a line from `raftglass check`, which is always in English.

@@ -1,5 +1,5 @@
 //! A lecturer's own text, and the text of a printed page.
-use crate::components::learn::lesson::styled;
+use crate::components::widgets::rich_text::styled;
 use model::view_model::learn::lesson::Inline;
 use model::view_model::lecture::{ListItem, TextBlock};
 use yew::prelude::*;

@@ -1,6 +1,7 @@
 //! Renders text with its emphasis, values, keyboard keys and languages.
 
 use model::i18n::Locale;
+use model::view_model::learn::lesson::Inline;
 use model::view_model::rich_text::Segment;
 use std::ops::Range;
 use yew::prelude::*;
@@ -62,4 +63,25 @@ fn english_phrase(text: &str) -> Option<(&str, &str, &str)> {
     let phrase = runs.find(|run| run.contains(' '))?;
     let (before, after) = text.split_once(phrase)?;
     Some((before, phrase, after))
+}
+
+/// Renders a span, and its plain text with `plain`.
+pub(crate) fn styled(span: &Inline, plain: fn(&str) -> Html) -> Html {
+    match span {
+        Inline::Text(text) => plain(text),
+        Inline::Emphasis(text) => html! { <em>{ text.clone() }</em> },
+        Inline::Strong(text) => {
+            // Every second part is a code span.
+            let spans = [Inline::Text, Inline::Code];
+            let mut parts = Vec::new();
+            for (at, part) in text.split('`').enumerate() {
+                parts.push(styled(&spans[at % 2](part.to_owned()), plain));
+            }
+            html! { <strong>{ parts }</strong> }
+        }
+        Inline::Code(text) => html! { <code>{ text.clone() }</code> },
+        Inline::Link { text, to } => {
+            html! { <a href={to.clone()} target="_blank" rel="noreferrer">{ text.clone() }</a> }
+        }
+    }
 }

@@ -3,10 +3,11 @@
 mod tests;
 mod values;
 
+use super::find_by_name;
 use super::notice::{MAX_EXCERPT_CHARS, NoticeText};
 use super::prefs::{Depth, Prefs, Tab, Theme};
+use super::scenarios;
 use super::speed::Speed;
-use super::{prefs, scenarios};
 use crate::i18n::{Locale, keys};
 use crate::mode::embedding::{self, Controls, EmbedOptions, Pane};
 use crate::typed::shorten;
@@ -246,7 +247,7 @@ impl Options {
                 self.given_probe = Some(self.probe);
             }
             "theme" => {
-                let theme = prefs::find_by_name(&Theme::ALL, Theme::as_str, value);
+                let theme = find_by_name(&Theme::ALL, Theme::as_str, value);
                 let known = "auto, light, dark, projector";
                 self.theme =
                     Some(theme.ok_or_else(|| invalid_choice(Theme::Auto.as_str(), known))?);
@@ -257,7 +258,7 @@ impl Options {
                 self.locale = Some(locale.ok_or_else(invalid)?);
             }
             "depth" => {
-                let depth = prefs::find_by_name(&Depth::ALL, Depth::as_str, value);
+                let depth = find_by_name(&Depth::ALL, Depth::as_str, value);
                 let invalid = || invalid_choice(Depth::default().as_str(), "paper, etcd");
                 self.depth = Some(depth.ok_or_else(invalid)?);
             }
@@ -367,7 +368,7 @@ impl Options {
     /// Sets the controls, and switches to the embed layout unless they are `full`. For an unknown
     /// value, changes nothing and returns a notice.
     fn set_controls(&mut self, value: &str) -> Result<(), NoticeText> {
-        let Some(controls) = prefs::find_by_name(&Controls::ALL, Controls::as_str, value) else {
+        let Some(controls) = find_by_name(&Controls::ALL, Controls::as_str, value) else {
             let fallback = Controls::default().as_str();
             let known = Controls::ALL.map(Controls::as_str).join(", ");
             return Err(invalid_choice("controls", value, fallback, &known));

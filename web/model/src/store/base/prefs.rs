@@ -1,4 +1,5 @@
 //! User preferences. They persist between visits and are not part of a run.
+use super::find_by_name;
 pub use super::tabs::Tab;
 use super::tabs::TabChoices;
 use crate::i18n::Locale;
@@ -166,13 +167,4 @@ impl Prefs {
     pub(crate) fn stepping_by_event() -> Self {
         Prefs { stop: StopAt::Event, ..Self::default() }
     }
-}
-
-/// Returns the value in `all` whose name, according to `as_str`, is `name`.
-pub(crate) fn find_by_name<T: Copy>(
-    all: &[T],
-    as_str: fn(T) -> &'static str,
-    name: &str,
-) -> Option<T> {
-    all.iter().copied().find(|value| as_str(*value) == name)
 }

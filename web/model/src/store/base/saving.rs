@@ -1,21 +1,9 @@
 //! The outcome of saving a run, and the notices about work that could not be saved.
+use super::digest::Digest;
 use super::notice::{Notices, Offer};
 use crate::action::{Export, Panel, Run, View};
 use crate::i18n::keys;
 use std::cell::Cell;
-
-/// Identifies a text without keeping a copy of it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Digest(pub u64);
-
-impl Digest {
-    /// Computes FNV-1a, because the standard library's hash can change between releases.
-    pub fn new(text: &str) -> Self {
-        Digest(text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
-            (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
-        }))
-    }
-}
 
 /// The outcome of the attempts to save a run so far.
 #[derive(Debug, Default, PartialEq, Eq)]

@@ -1,5 +1,6 @@
 //! The tabs of the side panel, and which of them is shown.
-use super::prefs::find_by_name;
+
+use super::find_by_name;
 
 /// A tab of the side panel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! A lecture as the browser stores it, and the links that name one of its versions.
 
-use crate::store::base::saving::Digest;
+use crate::store::base::digest::Digest;
 use activity::lecture::LectureLink;
 
 /// The prefix of the line with a use counter. The most recently opened or changed lecture has the

@@ -1,15 +1,16 @@
 //! Every choice that changes the words or the picture of a step.
 
 use super::Screen;
+use crate::store::base::find_by_name;
 use crate::store::base::lines::{LineWriter, Lines};
 use crate::store::base::options::parse_call;
-use crate::store::base::prefs::{Depth, StopAt, Tab, find_by_name};
+use crate::store::base::prefs::{Depth, StopAt, Tab};
 use crate::store::run::playback::Playback;
 use crate::store::run::selection::event_filter::EVENT_FILTERS;
 use crate::store::run::selection::{Selection, SourceView};
 use causes::why::{Variable, Watch};
 use diagram::meaning::{Meaning, Named};
-use history::measurements::Period;
+use history::Period;
 use script::CallSelector;
 use timeline::EventFilter;
 

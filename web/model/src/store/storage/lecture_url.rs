@@ -1,6 +1,6 @@
 //! Finds the whole lecture for a URL. No URL that the app writes has the speaker notes, and the
 //! lecture can also be too long, or have been edited while the page was being left.
-use super::tab::Arrival;
+use super::arrival::Arrival;
 use super::{Storage, lectures};
 use crate::store::base::options::Options;
 use crate::store::lectures::saved::{SavedLecture, referenced_version, version};

@@ -8,8 +8,9 @@ mod predict;
 mod tests;
 
 use super::{NotSaved, thumbnail};
+use crate::store::base::digest::Digest;
 use crate::store::base::lines::{LINE_END, LineWriter, Lines};
-use crate::store::base::saving::{Digest, SaveState};
+use crate::store::base::saving::SaveState;
 use crate::store::run::RunState;
 use crate::store::run::playback::Playback;
 use crate::store::run::setup::simulator_version;

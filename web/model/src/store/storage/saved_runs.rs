@@ -5,7 +5,7 @@
 //! kept. Only the user deletes a run.
 use super::saved_run::{RunToSave, SavedRun};
 use super::{NotSaved, Storage};
-use crate::store::base::saving::Digest;
+use crate::store::base::digest::Digest;
 use sorting::SortWithKey;
 use std::cmp::Reverse;
 

@@ -1,5 +1,6 @@
 //! Saves a tab's state as text in its `sessionStorage`. There is one text per URL, so that the Back
 //! button restores the work on each page that the tab has visited.
+use super::arrival::Arrival;
 use super::saved_run::SavedText;
 use super::{NotSaved, Storage, lecture_url};
 use crate::store::base::options::Options;
@@ -9,17 +10,6 @@ use activity::ResultLink;
 const LATEST_KEY: &str = "raftglass.here.1";
 /// The key prefix of the texts of other URLs.
 const EARLIER_PREFIX: &str = "raftglass.at.";
-
-/// How the browser came to the page.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Arrival {
-    /// By a reload, or the Back or Forward button.
-    Return,
-    /// By a URL that does not select a run.
-    Visit,
-    /// By a URL that selects a run. Such a link opens that run, and never restores saved state.
-    Link,
-}
 
 /// Returns the text to restore when a page loads, and adjusts its `options` to what is stored.
 pub fn open_page<S: Storage>(

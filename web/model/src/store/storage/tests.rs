@@ -3,8 +3,9 @@ mod backup;
 mod long_runs;
 mod random;
 
+use super::arrival::Arrival;
 use super::saved_runs::RESERVED_CHARS;
-use super::tab::{self, Arrival};
+use super::tab;
 use super::{Saver, Storage, progress};
 use crate::action::{Client, Deletion, Direction, Panel, Run, Select, Study, Time, View};
 use crate::i18n::keys;

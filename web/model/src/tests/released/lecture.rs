@@ -6,7 +6,7 @@ use crate::action::Lecture;
 use crate::store::Store;
 use crate::store::base::options::Options;
 use crate::store::base::prefs::{Motion, Prefs};
-use crate::store::storage::tab::Arrival;
+use crate::store::storage::arrival::Arrival;
 use crate::store::storage::{NotSaved, Storage, lecture_url};
 use std::collections::BTreeMap;
 

@@ -25,7 +25,8 @@ use crate::view_model::share::slides::NETWORK_BELOW_TEXT;
 use crate::view_model::toolbar::steady_writes;
 use diagram::Font;
 use drawing::{Band, LINE};
-use history::measurements::{Figures, Measurements, Period, duration_text};
+use history::Period;
+use history::measurements::{Figures, Measurements, duration_text};
 use std::rc::Rc;
 
 /// The number of faults, from the latest back, that the list of periods offers.

@@ -1,6 +1,6 @@
 //! The source pane: a function with the lines that ran.
 
-pub mod branches;
+mod branches;
 mod collapse;
 pub mod excerpt;
 pub mod follow;
@@ -13,7 +13,7 @@ mod tests;
 mod values;
 
 pub use collapse::SkippedRangeVm;
-pub use lines::{LineVm, PieceVm};
+pub use lines::{BranchVm, LineVm, PieceVm};
 pub use values::ValueVm;
 
 use super::calls::empty_note;

@@ -2,7 +2,8 @@
 mod caption;
 mod paragraph;
 
-pub use caption::{CaptionLineVm, LineStyle};
+pub use caption::CaptionLineVm;
+pub use paragraph::LineStyle;
 pub use paragraph::SpanStyle;
 
 use super::handout::SlideTextVm;

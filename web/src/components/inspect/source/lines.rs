@@ -2,7 +2,7 @@
 
 use crate::components::widgets::button::on_click;
 use model::action::Action;
-use model::view_model::inspect::source::branches::BranchVm;
+use model::view_model::inspect::source::BranchVm;
 use model::view_model::inspect::source::syntax::TokenKind;
 use model::view_model::inspect::source::{LineVm, PieceVm, SkippedRangeVm, ValueVm};
 use std::ops::Range;

@@ -6,7 +6,7 @@
 use super::*;
 use crate::store::lectures::saved::SavedLecture;
 use crate::store::lectures::undo::Change;
-use crate::store::storage::tab::Arrival;
+use crate::store::storage::arrival::Arrival;
 use activity::lecture::WordedSlide;
 use test_support::sweep;
 

@@ -1,7 +1,7 @@
 //! Tests that typed text is saved even if it is too long for a link.
 use super::*;
 use crate::action::ShareFormat;
-use crate::store::storage::tab::Arrival;
+use crate::store::storage::arrival::Arrival;
 use crate::view_model::lecture::list::slide_list;
 use activity::lecture::Words;
 

@@ -1,6 +1,6 @@
 //! The axis of virtual time.
 
-use history::measurements::Period;
+use history::Period;
 
 /// The width of the labels to the left of the plots, and of half a label of the axis to the right.
 const LEFT_MARGIN: i32 = 54;

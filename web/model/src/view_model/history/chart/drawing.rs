@@ -3,7 +3,7 @@
 use super::axis::{Axis, seconds};
 use diagram::style::Hue;
 use diagram::{Font, Point, Rect};
-use history::measurements::Period;
+use history::Period;
 
 /// The height of a line of text.
 pub(super) const LINE: i32 = 16;

@@ -1,20 +1,13 @@
 //! The links from a branch that did not run to an example run in which it does, and the ways back.
 
 use super::LineVm;
+use super::lines::BranchVm;
 use crate::action::{Action, Code};
 use crate::i18n::{args, keys};
 use crate::view_model::Scene;
 use causes::calls::call_name;
 use causes::examples;
 use raft_core::calls::Call;
-
-#[derive(Clone, Debug, PartialEq)]
-pub struct BranchVm {
-    pub label: String,
-    /// The label for screen readers, which includes the branch's line number.
-    pub description: String,
-    pub action: Action,
-}
 
 /// Adds a link to the first line of each branch that `call` did not take, if it has an example.
 pub(super) fn add_offers(scene: Scene, call: &Call, lines: &mut [LineVm]) {

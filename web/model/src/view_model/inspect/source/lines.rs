@@ -1,6 +1,5 @@
 //! The lines of a function, with their folds, links and values.
 
-use super::branches::BranchVm;
 use super::syntax::{TokenKind, tokens};
 use super::values::{self, ValueVm};
 use crate::action::{Action, Code, Table};
@@ -276,4 +275,12 @@ impl<'a> Listing<'a> {
         }
         values
     }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct BranchVm {
+    pub label: String,
+    /// The label for screen readers, which includes the branch's line number.
+    pub description: String,
+    pub action: Action,
 }

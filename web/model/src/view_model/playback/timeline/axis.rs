@@ -2,10 +2,9 @@
 //! In this module, an *event* is a step in which something other than routine ticks or heartbeats
 //! happens.
 use super::TimelineOptions;
-use super::drawing::is_crowded;
 use crate::store::screen::presentation::WHOLE_RUN_ZOOM;
 use std::ops::RangeInclusive;
-use timeline::{StepSummaries, Timeline};
+use timeline::{Chronicle, StepSummaries, Timeline};
 
 /// The space for the names of the nodes.
 const NAME_WIDTH: i32 = 26;
@@ -214,4 +213,13 @@ fn event_positions(ordinals: &[usize], from: usize, first: usize, last: usize) -
         }
     }
     stops
+}
+
+/// With more nodes than this, the small timeline draws only rejected appends, because the lines of
+/// other messages would hide them.
+const MAX_NODES_WITH_MESSAGES: usize = 4;
+
+/// Returns whether the timeline is too small for the messages of all nodes.
+pub(super) fn is_crowded(chronicle: &Chronicle, options: TimelineOptions) -> bool {
+    !options.tall && chronicle.nodes().count() > MAX_NODES_WITH_MESSAGES
 }

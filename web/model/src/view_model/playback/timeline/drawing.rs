@@ -1,7 +1,7 @@
 //! Draws the timeline with a small, fixed number of SVG paths, however long the run is.
 mod markers;
 
-use super::axis::{Axis, MIN_HEIGHT_FOR_NAMES};
+use super::axis::{Axis, MIN_HEIGHT_FOR_NAMES, is_crowded};
 use super::exchange::Exchange;
 use super::requests::{self, ClientLane};
 use super::{
@@ -41,9 +41,6 @@ const ZOOM_BUTTONS: Rect = Rect::new(0, 0, 52, 24);
 const OVERVIEW_GAP: i32 = 3;
 /// The height that a lane's name needs.
 const NAME_HEIGHT: i32 = 12;
-/// With more nodes than this, the small timeline draws only rejected appends, because the lines of
-/// other messages would hide them.
-const MAX_NODES_WITH_MESSAGES: usize = 4;
 /// The space above the first lane, for the handle of the cursor.
 const TOP_MARGIN: i32 = 13;
 
@@ -120,11 +117,6 @@ pub(super) fn draw(
         );
     }
     vm
-}
-
-/// Returns whether the timeline is too small for the messages of all nodes.
-pub(super) fn is_crowded(chronicle: &Chronicle, options: TimelineOptions) -> bool {
-    !options.tall && chronicle.nodes().count() > MAX_NODES_WITH_MESSAGES
 }
 
 /// The vertical layout of the lanes.

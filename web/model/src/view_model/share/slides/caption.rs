@@ -1,5 +1,5 @@
 //! Breaks a caption into lines, because SVG text does not wrap.
-use super::paragraph::{Paragraph, SpanStyle};
+use super::paragraph::{LineStyle, Paragraph, SpanStyle};
 use super::{SIDE_MARGIN, SLIDE};
 use diagram::Point;
 
@@ -35,18 +35,6 @@ pub struct CaptionLineVm {
     pub baseline: i32,
     pub font: i32,
     pub style: LineStyle,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LineStyle {
-    /// The heading of a title slide.
-    Title,
-    Headline,
-    Note,
-    /// A note in bold type.
-    Strong,
-    /// A note in a monospaced font, whose spaces matter.
-    Code,
 }
 
 pub(super) struct Caption {

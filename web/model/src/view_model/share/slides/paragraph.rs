@@ -1,5 +1,4 @@
 //! Turns a slide's text into the paragraphs of a picture.
-use super::LineStyle;
 use activity::lecture::markdown::{TextBlock, visible_text};
 use course::lesson::Inline;
 use std::ops::Range;
@@ -77,4 +76,16 @@ impl Paragraph {
         };
         self.spans.iter().filter_map(part).collect()
     }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LineStyle {
+    /// The heading of a title slide.
+    Title,
+    Headline,
+    Note,
+    /// A note in bold type.
+    Strong,
+    /// A note in a monospaced font, whose spaces matter.
+    Code,
 }
