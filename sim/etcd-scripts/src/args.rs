@@ -81,7 +81,7 @@ impl<'a> Args<'a> {
     }
 
     /// Fails if there are more than `count` arguments.
-    pub fn expect_at_most(self, count: usize) -> Result<(), ScriptError> {
+    pub(crate) fn expect_at_most(self, count: usize) -> Result<(), ScriptError> {
         match self.all().get(count) {
             Some(arg) => Err(self.wrong(arg, "the end of the command")),
             None => Ok(()),
@@ -94,7 +94,7 @@ impl<'a> Args<'a> {
     }
 
     /// Returns the error for finding `value` in `arg` instead of `expected`.
-    pub fn wrong_value(self, arg: &Arg, value: &str, expected: &str) -> ScriptError {
+    pub(crate) fn wrong_value(self, arg: &Arg, value: &str, expected: &str) -> ScriptError {
         self.error(arg.column, expected, Some(value))
     }
 
@@ -109,7 +109,7 @@ impl<'a> Args<'a> {
 }
 
 /// Formats an argument in script syntax, without spaces between its values.
-pub fn arg_text(arg: &Arg) -> String {
+pub(crate) fn arg_text(arg: &Arg) -> String {
     match &arg.vals[..] {
         [] => arg.key.clone(),
         [value] => format!("{}={value}", arg.key),

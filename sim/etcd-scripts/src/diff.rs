@@ -47,7 +47,7 @@ impl CommandOutput {
 }
 
 /// The output of etcd's test driver for an unknown command.
-pub const UNKNOWN_COMMAND: &str = "unknown command";
+pub(crate) const UNKNOWN_COMMAND: &str = "unknown command";
 
 /// Returns the error that most likely caused etcd to print `output`: a missing `----`, an unknown
 /// command, or else `output` itself. No command takes more than one line of input, so a longer
@@ -64,7 +64,7 @@ fn diagnose(directive: &Directive, output: &str, names: &[&str]) -> ScriptError 
 
 /// Returns an error about a missing `----` if the directive has more than `allowed` non-blank lines
 /// of input.
-pub fn missing_separator(directive: &Directive, allowed: usize) -> Option<ScriptError> {
+pub(crate) fn missing_separator(directive: &Directive, allowed: usize) -> Option<ScriptError> {
     let mut lines = directive.input.lines().filter(|line| !line.trim().is_empty());
     let mut after = &*directive.text;
     for _ in 0..allowed {

@@ -35,7 +35,8 @@ mod record;
 mod suggest;
 pub mod suites;
 
-pub use diff::{CommandOutput, Difference, UNKNOWN_COMMAND, missing_separator};
+pub use diff::{CommandOutput, Difference};
+use diff::{UNKNOWN_COMMAND, missing_separator};
 pub use encoding::{DecodeError, decode};
 pub use error::{ERROR_LIMIT, Reason, ScriptError};
 pub use expected::Expected;
