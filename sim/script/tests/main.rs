@@ -3,7 +3,6 @@ mod figure_7;
 mod growth;
 mod hostile_scripts;
 mod load;
-mod proofs;
 mod scenarios;
 mod scripts_fuzz;
 mod suites;

@@ -3,4 +3,5 @@ mod answers;
 mod exercises;
 mod exhaustive;
 mod layouts;
+mod proofs;
 mod text;

@@ -1,7 +1,7 @@
 //! Tests that the proofs of log puzzles replay to the state that they claim.
 //!
 //! The tests read the final state from the simulator, so they do not rely on the scripts' own
-//! `expect` commands. They are in this crate so that `puzzle` builds without the simulator.
+//! `expect` commands.
 use cluster::prng::Prng;
 use cluster::view::NodeView;
 use puzzle::{EntryFate, History, Index, Puzzle, Round, Term, proof};

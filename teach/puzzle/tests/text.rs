@@ -254,3 +254,12 @@ fn the_report_explains_why_logs_cannot_arise() {
         assert!(chinese.contains("不能。") && !chinese.contains('{'), "{chinese}");
     }
 }
+
+#[test]
+fn every_row_that_a_script_writes_is_read_as_it_was_meant() {
+    for log in [&[][..], &[1], &[12], &[123], &[1, 2, 3], &[123, 456]] {
+        let text = format!("{}\nn2: -", script::puzzle_row(1, log));
+        let parsed = puzzle::parse::parse(&text).unwrap();
+        assert_eq!(parsed.puzzle.nodes[0].log, log);
+    }
+}

@@ -49,15 +49,6 @@ fn the_puzzle_has_the_commit_indexes_and_only_the_stated_terms() {
 }
 
 #[test]
-fn the_puzzle_parser_reads_every_row_as_it_was_meant() {
-    for log in [&[][..], &[1], &[12], &[123], &[1, 2, 3], &[123, 456]] {
-        let text = format!("{}\nn2: -", crate::puzzle_row(1, log));
-        let parsed = puzzle::parse::parse(&text).unwrap();
-        assert_eq!(parsed.puzzle.nodes[0].log, log);
-    }
-}
-
-#[test]
 fn entries_with_the_same_index_and_term_must_have_the_same_command() {
     let conflict = InitialLogs::DifferentCommands { nodes: [1, 3], index: 2, term: 1 };
     for third in ["1: 1:y=1", "1:y=1 snapshot=1 snapshot-term=1"] {
