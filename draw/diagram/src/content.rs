@@ -19,7 +19,6 @@ pub mod subject;
 pub mod transit;
 
 pub(crate) mod backoff;
-pub(crate) mod boundaries;
 pub(crate) mod call;
 pub(crate) mod caption;
 pub(crate) mod client;
@@ -27,6 +26,7 @@ pub(crate) mod counts;
 pub(crate) mod deleted;
 pub(crate) mod demand;
 pub(crate) mod entries;
+pub(crate) mod fold_boundaries;
 pub(crate) mod head;
 pub(crate) mod history;
 pub(crate) mod index_set;

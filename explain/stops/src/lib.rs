@@ -7,14 +7,14 @@ mod activity;
 mod episode;
 pub mod load;
 mod moves;
+mod narrated_key_step;
 mod news;
 mod outline;
 mod passage;
-mod split_vote;
 mod stop;
 mod transcript;
 
+pub use narrated_key_step::completes_split_vote;
 pub use outline::{Outline, Stops};
-pub use split_vote::completes_split_vote;
 pub use stop::{Episode, Importance, Routine, Stop};
 pub use transcript::{Line, Transcript};

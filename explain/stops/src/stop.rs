@@ -1,6 +1,6 @@
 //! What the outline says of a step that is told.
 
-use crate::split_vote::completes_split_vote;
+use crate::narrated_key_step::completes_split_vote;
 use narration::format::Depth;
 use narration::{Move, Narrator, Stage, StepReports};
 use raft_core::NodeId;

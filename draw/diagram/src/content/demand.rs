@@ -1,5 +1,5 @@
 //! What a picture needs room for. The layout knows nothing else about the picture.
-use super::boundaries::Boundaries;
+use super::fold_boundaries::Boundaries;
 use super::index_set::IndexSet;
 use super::policy::Policy;
 use raft_core::{Index, NodeId};

@@ -1,9 +1,9 @@
 //! Finds the [`Demand`] of a picture.
-use super::boundaries::{Boundaries, first_difference};
 use super::caption::Anchor;
 use super::context::{Audience, DiagramContext, OwnStep};
 use super::demand::{CellDemand, Demand, Digits, LaneDemand, LogDemand, RepairDemand, SideDemand};
 use super::entries::indexes_of_commands;
+use super::fold_boundaries::{Boundaries, first_difference};
 use super::index_set::{IndexSet, Span};
 use super::lane::Lane;
 use super::picture::Picture;

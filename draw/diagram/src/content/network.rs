@@ -12,10 +12,13 @@ use super::partition::{is_shaded, node_order, partition_sides};
 use super::side::Panel;
 use ballots::{Ballot, ballots};
 use causes::evidence::Kind;
-use faults::Faults;
+use faults::{Direction, Faults};
 use movement::Movement;
 use node::Node;
 use raft_core::NodeId;
+
+/// With more nodes, a link is drawn only while it has a message or a fault.
+const MAX_NODES_WITH_ALL_LINKS: usize = 5;
 
 pub(crate) struct Network {
     /// In the order of the lanes, so the nodes of one side are neighbours around the ring.
@@ -73,6 +76,16 @@ impl Network {
 
     pub(crate) fn has_room_for_count(&self) -> bool {
         self.editing.share == NetworkShare::MessagesAndCount
+    }
+
+    /// Returns the links that are drawn only while they have a message.
+    pub(crate) fn links_on_demand(&self) -> Vec<Direction> {
+        if self.nodes.len() <= MAX_NODES_WITH_ALL_LINKS {
+            return Vec::new();
+        }
+        let mut pairs = self.pairs_within_sides();
+        pairs.retain(|pair| !self.faults.affects(*pair));
+        pairs
     }
 
     /// Returns the pairs of nodes that no partition separates.

@@ -2,8 +2,8 @@
 
 use super::arrangement::{Arrangement, CellSize, FOLDINGS, Folding};
 use super::columns::{Cell, Columns};
-use crate::content::boundaries::Boundaries;
 use crate::content::demand::Demand;
+use crate::content::fold_boundaries::Boundaries;
 use crate::content::index_set::{IndexSet, Span};
 use raft_core::Index;
 

@@ -8,8 +8,6 @@ use crate::layout::vector::Vector;
 use crate::marks::mark::{Group, Role, Shape, Target};
 use crate::marks::symbol::Symbol;
 
-/// With more nodes, a link is drawn only while it has a message or a fault.
-const MAX_NODES_WITH_ALL_LINKS: usize = 5;
 /// The sign of a fault is this far along its link. In the middle, several links can cross.
 const SIGN_PLACE: f64 = 0.42;
 const CROSS_RADIUS: i32 = 7;
@@ -21,7 +19,7 @@ const STEPS: i32 = 40;
 const WAVE: (f64, f64) = (9.0, 6.0);
 
 pub(super) fn draw(network: &Network, ring: &Ring) -> Vec<Group> {
-    let (within_sides, on_demand) = (network.pairs_within_sides(), drawn_on_demand(network));
+    let (within_sides, on_demand) = (network.pairs_within_sides(), network.links_on_demand());
     let editing = &network.editing;
     let mut groups = Vec::new();
     for (a, b) in network.pairs() {
@@ -86,16 +84,6 @@ pub(super) fn way_to_cut(network: &Network, ring: &Ring, (from, to): Direction) 
     };
     let before_cross = cross.moved(way.direction().times(-CUT_CLEARANCE));
     Some(Way { end: way.point(way.progress_at(before_cross).max(0.0)), ..way })
-}
-
-/// Returns the links that are drawn only while they have a message.
-pub(super) fn drawn_on_demand(network: &Network) -> Vec<Direction> {
-    if network.nodes.len() <= MAX_NODES_WITH_ALL_LINKS {
-        return Vec::new();
-    }
-    let mut pairs = network.pairs_within_sides();
-    pairs.retain(|pair| !network.faults.affects(*pair));
-    pairs
 }
 
 pub(super) fn new_group((a, b): Direction) -> Group {

@@ -84,7 +84,7 @@ impl Stage {
             cuts: network.faults.severed.iter().filter_map(cut).collect(),
             ring,
             labels,
-            links_on_demand: links::drawn_on_demand(network),
+            links_on_demand: network.links_on_demand(),
             narrated: narrated.map(|it| it.id),
         }
     }

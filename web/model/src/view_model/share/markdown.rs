@@ -3,7 +3,8 @@ use super::PICTURE_FILE;
 use super::handout::{SlideTextVm, card_text};
 use crate::store::Store;
 use crate::view_model::learn::lesson::Inline;
-use crate::view_model::lecture::{place, title_slide};
+use crate::view_model::lecture;
+use crate::view_model::lecture::place;
 use crate::view_model::share::text::summary;
 use activity::lecture::markdown::{Dialect, ListItem, TextBlock};
 
@@ -14,7 +15,7 @@ pub(super) fn markdown(store: &Store, url: &str) -> String {
         (Some(slide), (query, fragment)) => format!("{query}&slide={}{fragment}", slide.number),
         (None, _) => url.to_owned(),
     };
-    if let Some(slide) = title_slide(store) {
+    if let Some(slide) = lecture::title_slide(store) {
         return followed_by(link(&escape(&slide.heading), url), &slide.text);
     }
     let caption = escape(&summary(store));

@@ -2,7 +2,8 @@
 use super::*;
 use crate::action::{Client, ShareFormat};
 use crate::slide_export::{Advance, Slides};
-use crate::view_model::lecture::{TextBlock, title_slide};
+use crate::view_model::lecture::TextBlock;
+use crate::view_model::lecture::title_slide;
 use crate::view_model::narration::narration;
 use crate::view_model::rich_text::plain;
 use crate::view_model::share::handout::PageContent;
