@@ -1,5 +1,6 @@
 //! Tests of source conventions that rustfmt and clippy cannot check.
 
+use crate::workspace::root;
 use std::{
     collections::{BTreeMap, BTreeSet},
     fs,
@@ -9,13 +10,13 @@ use std::{
 use serde_json::Value;
 use walkdir::{DirEntry, WalkDir};
 
-use crate::{
-    process::{cargo, output},
-    workspace::root,
-};
+use crate::process::{cargo, output};
 
 /// rustfmt's `max_width`, which rustfmt itself does not apply to comments.
 const MAX_WIDTH: usize = 100;
+
+/// The most modules that stand side by side in a folder of the screen.
+const MAX_MODULES: usize = 16;
 
 /// A Rust file of the repository.
 struct Source {
@@ -45,57 +46,110 @@ fn sources() -> Vec<Source> {
     sources
 }
 
-/// A dependency of one package of the workspace on another.
+/// A package of the workspace. Directories are relative to the repository root and separated by
+/// `/`.
+struct Package {
+    name: String,
+    dir: String,
+    dependencies: Vec<Dependency>,
+}
+
+/// A dependency on another package of the workspace.
 struct Dependency {
-    package: String,
-    /// The directory of `package`, relative to the repository root and separated by `/`.
-    from: String,
-    /// The directory of the package that it depends on, in the same form.
-    to: String,
+    dir: String,
     is_for_tests: bool,
 }
 
-fn local_dependencies() -> Vec<Dependency> {
+fn packages() -> Vec<Package> {
     let metadata = output(cargo().args(["metadata", "--no-deps", "--format-version=1"]));
     let metadata: Value = serde_json::from_str(&metadata.expect("cargo runs")).expect("valid JSON");
     let relative = |path: &Value| {
         let path = Path::new(path.as_str()?).strip_prefix(metadata["workspace_root"].as_str()?);
         Some(path.ok()?.to_str()?.replace('\\', "/"))
     };
-    let mut dependencies = Vec::new();
-    for package in metadata["packages"].as_array().expect("a list") {
-        let manifest = relative(&package["manifest_path"]).expect("a member is in the workspace");
-        for dependency in package["dependencies"].as_array().expect("a list") {
-            dependencies.extend(relative(&dependency["path"]).map(|to| Dependency {
-                package: package["name"].as_str().expect("a name").to_owned(),
-                from: manifest.trim_end_matches("/Cargo.toml").to_owned(),
-                to,
-                is_for_tests: dependency["kind"] == "dev",
-            }));
+    let dependency = |value: &Value| {
+        Some(Dependency { dir: relative(&value["path"])?, is_for_tests: value["kind"] == "dev" })
+    };
+    let package = |value: &Value| {
+        let manifest = relative(&value["manifest_path"]).expect("a member is in the workspace");
+        let dependencies = value["dependencies"].as_array().expect("a list");
+        Package {
+            name: value["name"].as_str().expect("a name").to_owned(),
+            dir: manifest.trim_end_matches("/Cargo.toml").to_owned(),
+            dependencies: dependencies.iter().filter_map(dependency).collect(),
+        }
+    };
+    let packages =
+        Vec::from_iter(metadata["packages"].as_array().expect("a list").iter().map(package));
+    assert!(packages.iter().any(|it| !it.dependencies.is_empty()), "no dependencies were found");
+    packages
+}
+
+/// The top-level directories with crates. Each depends only on those before it.
+const LAYERS: [&str; 13] = [
+    "util",
+    "hosting",
+    "text",
+    "raft-core",
+    "sim",
+    "explain",
+    "draw",
+    "teach",
+    "etcd-tools",
+    "web",
+    "cli",
+    "tests",
+    "xtask",
+];
+
+#[test]
+fn a_crate_depends_only_on_its_own_layer_and_those_below() {
+    let layer = |dir: &str| {
+        let position = LAYERS.iter().position(|it| dir.split('/').next() == Some(it));
+        position.unwrap_or_else(|| panic!("{dir} is in no layer"))
+    };
+    for package in packages() {
+        for Dependency { dir, is_for_tests } in package.dependencies {
+            // Any test may use the shared helpers, although `tests/` is above the libraries.
+            let is_helper = is_for_tests && dir == "tests/test-support";
+            assert!(is_helper || layer(&dir) <= layer(&package.dir), "{} uses {dir}", package.dir);
         }
     }
-    assert!(!dependencies.is_empty(), "no dependencies were found");
-    dependencies
 }
 
 #[test]
-fn top_level_directories_depend_on_each_other_one_way() {
-    let top = |dir: &str| dir.split('/').next().unwrap_or_default().to_owned();
-    let mut edges = BTreeSet::new();
-    for Dependency { package, from, to, is_for_tests } in local_dependencies() {
-        assert!(top(&to) != "xtask" || package == "xtask", "{package} depends on {to}");
-        // Any test may use the shared helpers, although other crates in `tests/` use the libraries.
-        if top(&from) != top(&to) && !(is_for_tests && to == "tests/test-support") {
-            edges.insert((top(&from), top(&to)));
+fn a_package_has_the_name_of_its_directory() {
+    for package in packages() {
+        let dir = package.dir.rsplit('/').next();
+        // Users see the names of the command, of the pages' modules and of the published macro.
+        let is_published =
+            package.name.starts_with("raftglass") || package.dir.starts_with("raft-core/");
+        assert!(
+            is_published || dir == Some(&package.name),
+            "{} is in {}",
+            package.name,
+            package.dir
+        );
+    }
+}
+
+#[test]
+fn the_view_models_and_the_components_share_small_feature_folders() {
+    let sources = sources();
+    let features = |top: &str| {
+        let mut modules = BTreeMap::<&str, usize>::new();
+        for Source { path, .. } in &sources {
+            if let Some(module) = path.strip_prefix(top) {
+                *modules.entry(module.rsplit_once('/').map_or("", |(dir, _)| dir)).or_default() +=
+                    1;
+            }
         }
-    }
-    // Remove the edges to directories that depend on nothing, until only cycles remain.
-    while let Some(edge) =
-        edges.iter().find(|(_, to)| edges.iter().all(|(from, _)| from != to)).cloned()
-    {
-        edges.remove(&edge);
-    }
-    assert!(edges.is_empty(), "these lead to a cycle: {edges:?}");
+        assert!(modules.values().all(|count| *count <= MAX_MODULES), "{top}: {modules:?}");
+        BTreeSet::from_iter(modules.into_keys().filter(|dir| !dir.contains('/')))
+    };
+    let mut components = features("web/src/components/");
+    components.remove("widgets");
+    assert_eq!(components, features("web/model/src/view_model/"));
 }
 
 /// Returns the directory of the library that a file belongs to. A binary or an integration test is
@@ -189,10 +243,7 @@ fn the_lock_file_of_the_raft_rs_benchmark_has_the_dependencies_of_bench() {
 #[test]
 fn the_map_names_only_existing_files() {
     let code_spans = |text: &'static str| text.split('`').skip(1).step_by(2);
-    let pages = [
-        include_str!("../../ARCHITECTURE.md"),
-        include_str!("../../docs/recipes.md"),
-    ];
+    let pages = [include_str!("../../ARCHITECTURE.md"), include_str!("../../docs/recipes.md")];
     let (mut dir, mut checked) = ("", 0);
     for line in pages.into_iter().flat_map(str::lines) {
         if line.starts_with('#') {
