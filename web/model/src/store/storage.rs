@@ -16,7 +16,7 @@ pub mod tab;
 mod tests;
 pub mod thumbnail;
 
-use super::base::digest::Digest;
+use crate::store::base::digest::Digest;
 use crate::store::base::saving::SaveProblem;
 use crate::store::study::StudyState;
 use crate::store::study::lesson_progress::LessonProgress;

@@ -3,7 +3,7 @@ use crate::components::inspect::inside;
 use crate::components::lecture::slide_drawing::slide_drawing;
 use crate::components::log_diagram;
 use crate::components::network::drawing::NetworkDiagram;
-use crate::components::playback::timeline;
+use crate::components::playback;
 use crate::components::widgets::button::Button;
 use crate::components::widgets::deferred::Redraw;
 use crate::components::widgets::props::Props;
@@ -103,7 +103,7 @@ pub(crate) fn stage(vm: &SlideVm, root: &NodeRef) -> Html {
                 </div>
                 { for vm.inside.iter().map(|drawing| inside::drawing(&props.with_vm(drawing))) }
                 { for vm.drawing.iter().map(|drawing| slide_drawing(drawing, vm.prefs.locale)) }
-                { for vm.sequence_diagram.iter().map(|diagram| timeline::pane(&props.with_vm(diagram))) }
+                { for vm.sequence_diagram.iter().map(|it| playback::timeline::pane(&props.with_vm(it))) }
             </div>
         </div>
     }
