@@ -147,6 +147,10 @@ texts! {
         /// The node did not campaign because a committed membership change is not applied yet.
         CannotCampaign { id: NodeId, term: Term } =>
             "{id:x} cannot campaign at term {term} since there are still pending configuration changes to apply";
+        /// The node committed a membership change because its log has a later one. etcd has no such
+        /// line.
+        ImpliedCommit { id: NodeId, index: Index } =>
+            "{id:x} committed the configuration change at index {index} because a later one follows it";
         /// The leader stepped down because it did not hear from a quorum.
         SteppedDown { id: NodeId } => "{id:x} stepped down to follower since quorum is not active";
         /// A proposal was dropped because a leadership transfer is in progress.

@@ -163,7 +163,8 @@
 //! With [`Config::async_storage_writes`], a node does not wait for the disk before it produces the
 //! next [`Ready`]. It sends the work as messages to an append thread and an apply thread, and
 //! `advance` is not called. Each thread processes its messages in order and delivers a message's
-//! responses after processing it. The application can also do a thread's work inline:
+//! responses after processing it. The responses include a candidate's vote requests, which must not
+//! be sent before its log is persisted. The application can also do a thread's work inline:
 //!
 //! ```
 //! use raft_core::{Entry, MemoryStorage, Message, RawNode};
@@ -276,6 +277,8 @@ mod errors;
 mod event;
 #[cfg(all(doc, not(doctest)))]
 pub mod example;
+#[cfg_attr(not(feature = "laboratory"), allow(dead_code, unreachable_pub))]
+mod fixes;
 #[cfg(feature = "calls")]
 #[doc(hidden)]
 pub mod function_names;
@@ -303,6 +306,8 @@ pub use errors::{
 pub use event::{
     ConfChangeRefusal, IgnoredConfChange, LogLevel, LogSummary, RaftEvent, VoteRequest,
 };
+#[cfg(feature = "laboratory")]
+pub use fixes::Fix;
 pub use log::RaftLog;
 pub use prng::Prng;
 pub use raft::Raft;
@@ -325,3 +330,12 @@ pub use types::{
     is_local_msg_target,
 };
 pub use unstable::Unstable;
+
+#[cfg(feature = "calls")]
+use calls::unrecorded;
+
+/// Runs `work`. Without the feature `calls`, there is no recording to suspend.
+#[cfg(not(feature = "calls"))]
+fn unrecorded<T>(work: impl FnOnce() -> T) -> T {
+    work()
+}

@@ -5,7 +5,7 @@ use crate::event::{EventLog, LogSummary, RaftEvent};
 use crate::raftpb::{Entry, EntryType, Snapshot};
 use crate::rules::{Rule, Rules};
 use crate::storage::Storage;
-use crate::types::{EntryId, Index, Term};
+use crate::types::{EntryId, Index, NO_LIMIT, Term};
 use crate::unstable::Unstable;
 use std::cmp::min;
 
@@ -376,6 +376,15 @@ impl<S: Storage> RaftLog<S> {
             lo += page.len() as u64;
         }
         false
+    }
+
+    /// Returns the indexes of the membership changes after the commit index.
+    pub(crate) fn uncommitted_conf_changes(&self) -> Vec<Index> {
+        let tail = expect_read(self.span(self.committed + 1, self.last_index() + 1, NO_LIMIT));
+        let changes = tail
+            .iter()
+            .filter(|e| e.entry_type != EntryType::EntryNormal);
+        changes.map(|e| e.index).collect()
     }
 
     /// Returns the indexes that log lines show.

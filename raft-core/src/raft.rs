@@ -5,10 +5,12 @@ use crate::confchange;
 use crate::config::{Config, ProbeStrategy};
 use crate::errors::{ConfigError, Malformed};
 use crate::event::{EventLog, RaftEvent};
+use crate::fixes::Fixes;
 use crate::log::RaftLog;
 use crate::prng::Prng;
 use crate::raftpb::MessageType::{
-    MsgAppResp, MsgBeat, MsgCheckQuorum, MsgHup, MsgPreVoteResp, MsgProp, MsgReadIndex, MsgVoteResp,
+    MsgAppResp, MsgBeat, MsgCheckQuorum, MsgHup, MsgPreVoteResp, MsgProp, MsgReadIndex, MsgVote,
+    MsgVoteResp,
 };
 use crate::raftpb::{Entry, HardState, Message, MessageType};
 use crate::read_only::{ReadOnly, ReadState};
@@ -58,8 +60,9 @@ pub struct Raft<S> {
     is_learner: bool,
     /// Messages to other nodes that can be sent without waiting for a write.
     pub(crate) msgs: Vec<Message>,
-    /// Vote responses and `MsgAppResp` messages, including those to this node itself. They must not
-    /// be delivered until all unstable state is persisted.
+    /// Vote responses and `MsgAppResp` messages, including those to this node itself, and with
+    /// asynchronous writes `MsgVote`. They must not be delivered until all unstable state is
+    /// persisted.
     pub(crate) msgs_after_append: Vec<Message>,
     /// The known leader, or [`NONE`].
     pub(crate) lead: NodeId,
@@ -92,6 +95,8 @@ pub struct Raft<S> {
     appends_no_op: bool,
     /// Whether etcd's two fixes for stale reads apply. Only the `laboratory` feature can clear it.
     has_read_fixes: bool,
+    fixes: Fixes,
+    pub(crate) async_storage_writes: bool,
     prng: Prng,
     /// Reads that wait for the first commit of the leader's term.
     pending_read_index_messages: Vec<Message>,
@@ -170,6 +175,8 @@ impl<S: Storage> Raft<S> {
             rules: config.rules(),
             appends_no_op: true,
             has_read_fixes: true,
+            fixes: Fixes::default(),
+            async_storage_writes: config.async_storage_writes,
             prng: Prng::new(config.election_seed, config.id),
             pending_read_index_messages: Vec::new(),
             events,
@@ -222,8 +229,8 @@ impl<S: Storage> Raft<S> {
     }
 
     /// Fills in the sender and term of a message and queues it (etcd `send`). Vote responses and
-    /// `MsgAppResp`, including rejections, wait until the unstable state is persisted. All other
-    /// messages go out with the next `Ready`.
+    /// `MsgAppResp`, including rejections, wait until the unstable state is persisted, and so does
+    /// `MsgVote`. All other messages go out with the next `Ready`.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     #[cfg_attr(feature = "calls", traced(etcd = send))]
     pub(crate) fn send(&mut self, mut m: Message) {
@@ -244,6 +251,10 @@ impl<S: Storage> Raft<S> {
         match msg_type {
             // These responses must wait for the write.
             MsgAppResp | MsgVoteResp | MsgPreVoteResp => {
+                self.msgs_after_append.push(m);
+            }
+            // etcd sends it at once, which is its bug 551.
+            MsgVote if self.delays_vote_requests() => {
                 self.msgs_after_append.push(m);
             }
             _ => {

@@ -57,7 +57,6 @@ pub enum SnapshotStatus {
 #[derive(Clone, Debug, PartialEq)]
 pub struct RawNode<S> {
     raft: Raft<S>,
-    async_storage_writes: bool,
     prev_soft_state: SoftState,
     prev_hard_state: HardState,
     /// The messages that `advance` steps: the node's responses to itself, then the storage
@@ -96,7 +95,6 @@ impl<S: Storage> RawNode<S> {
     fn start(config: &Config, storage: S, initial: InitialState) -> Result<Self, ConfigError> {
         let raft = Raft::new(config, storage, initial)?;
         Ok(Self {
-            async_storage_writes: config.async_storage_writes,
             prev_soft_state: raft.soft_state(),
             prev_hard_state: raft.hard_state(),
             steps_on_advance: Vec::new(),
@@ -401,6 +399,6 @@ impl<S: Storage> RawNode<S> {
     /// `applyUnstableEntries`). This is safe with synchronous writes, where the application
     /// persists a `Ready`'s entries before it applies any.
     fn apply_unstable_entries(&self) -> bool {
-        !self.async_storage_writes
+        !self.raft.async_storage_writes
     }
 }

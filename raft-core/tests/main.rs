@@ -5,6 +5,7 @@ mod cluster;
 mod confchange;
 mod election;
 mod example;
+mod fixes;
 #[path = "support/flaky_storage.rs"]
 mod flaky_storage;
 mod membership;

@@ -27,6 +27,7 @@ fn reason_in_chinese(reason: &Reason) -> String {
             format!("无法执行 `{command}`：{}", rejection_in_chinese(error))
         }
         Reason::NoLeader { command } => format!("无法执行 `{command}`：没有领导者"),
+        Reason::NoEffect { command } => format!("`{command}` 没有改变任何状态"),
         Reason::NotReached { condition, within_ms, unmet } => {
             format!("`{condition}` 在 {within_ms} 毫秒内未能成立：{unmet}")
         }

@@ -10,6 +10,10 @@ const RARE_EVENTS: &str = include_str!("rare-events.raft");
 /// Makes a node panic by removing the last voter.
 const PANIC: &str = "cluster nodes=1\ncampaign 1\nstabilize\npropose-conf-change 1 r1\nstabilize";
 
+/// Has a proposal that is cancelled, and others that a follower drops.
+const DROPPED: &str = "cluster host=etcdserver forwarding=false client-timeout=100ms
+put 2 x=1\nrun 200ms\ncampaign 1\nrun 1s\nput 2 x=2\npropose-conf-change 2 l4";
+
 /// Parses JSON, and asserts that parsing dropped no key.
 #[track_caller]
 fn parse_unique(text: &str) -> Value {
@@ -36,7 +40,8 @@ fn no_kind_of_event_has_a_key_twice() {
     dir.write("panic.raft", PANIC);
     dir.write("etcd.txt", include_str!("../../../sim/tests/testdata/snapshot_reports.txt"));
     dir.write("violation.raft", include_str!("../../../sim/scenarios/modified/quorum-size.raft"));
-    let files = ["rare.raft", "panic.raft", "etcd.txt", "violation.raft"];
+    dir.write("dropped.raft", DROPPED);
+    let files = ["rare.raft", "panic.raft", "dropped.raft", "etcd.txt", "violation.raft"];
     let built_in = ["compaction", "follower-into-snapshot", "lost-tail", "membership", "transfer"];
     let mut unseen: BTreeSet<_> = parse_events().into_iter().map(|(kind, ..)| kind).collect();
     for script in files.iter().chain(&built_in) {

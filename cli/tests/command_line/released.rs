@@ -10,8 +10,12 @@ use test_support::sweep;
 const RELEASED: &str = "tests/released/5858931";
 
 #[test]
-fn scripts_of_the_first_release_pass_with_warnings() {
-    let warnings = exits(0, &format!("check {RELEASED}/scripts")).err;
+fn scripts_of_the_first_release_pass_unless_a_line_was_misread() {
+    let printed = exits(1, &format!("check {RELEASED}/scripts"));
+    let errors = "…as-many-voters-as-nodes.raft:2:9: expected nodes=3 or more…\
+                  one-disk-and-all-links.raft:3:22: expected only fsync= or tick=…21 passed, 2 failed…";
+    assert_like(&printed.out, errors);
+    let warnings = printed.err;
     for expected in [
         "nothing-matches.raft:5: warning: nothing to deliver",
         "after-a-panic.raft:11: warning: `tick 3` is not possible",

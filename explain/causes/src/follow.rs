@@ -64,7 +64,9 @@ impl Stop {
                 Some(calls.whole(append?))
             }
             // The append thread goes on to deliver the responses for its own node.
-            Happening::Acknowledged(_) | Happening::ResponseSent(_) => Some(calls.start_of(call)),
+            Happening::Acknowledged(_) | Happening::RequestSent(_) | Happening::ResponseSent(_) => {
+                Some(calls.start_of(call))
+            }
             _ => Some(calls.whole(call)),
         }
     }

@@ -7,6 +7,7 @@
 #![allow(missing_docs, reason = "a name that explains itself needs no comment")]
 #![forbid(unsafe_code)]
 
+mod blocked;
 pub mod calls;
 pub mod evidence;
 pub mod examples;

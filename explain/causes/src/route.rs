@@ -9,6 +9,7 @@ use cluster::input::MessageId;
 use cluster::observe::queued_message_view;
 use cluster::view::{HostStage, MessageFields, MessageView};
 use raft_core::{Message, MessageType, NodeId};
+use timeline::lab::Lab;
 use timeline::{MessageOutcome, SEARCH_LIMIT, Timeline};
 
 /// A place on a route.
@@ -38,6 +39,8 @@ pub struct Route {
     pub message: MessageView,
     /// There is at least one, which is the queue.
     pub stops: Vec<Stop>,
+    /// Whether the message waits until its sender has persisted its unstable state.
+    pub waits_for_append: bool,
 }
 
 /// Returns the message that a call of `send` queued.
@@ -58,6 +61,16 @@ pub(crate) fn sent_message(past: &mut Past, send: CallRef) -> Option<MessageView
     Some(queued_message_view(call.node, &message))
 }
 
+/// Returns whether a node queues a message of this kind in `msgsAfterAppend`.
+pub fn waits_for_append(lab: &Lab, node: NodeId, kind: MessageType) -> bool {
+    use MessageType::{MsgAppResp, MsgPreVoteResp, MsgVote, MsgVoteResp};
+    let raft = lab.cluster().and_then(|cluster| cluster.raft(node));
+    match kind {
+        MsgVote => raft.is_some_and(|raft| raft.delays_vote_requests()),
+        kind => matches!(kind, MsgAppResp | MsgVoteResp | MsgPreVoteResp),
+    }
+}
+
 impl Route {
     /// Returns the route of a message up to the timeline's position, or `None` if it is not
     /// recorded.
@@ -74,8 +87,10 @@ impl Route {
 
     /// Follows the message that `send` queued. If it was duplicated, `copy` chooses among its IDs.
     pub(crate) fn follow(past: &mut Past, send: CallRef, copy: Option<MessageId>) -> Option<Self> {
-        let mut route = Route { message: sent_message(past, send)?, stops: Vec::new() };
+        let message = sent_message(past, send)?;
         let node = past.step(send.position).calls[send.index].node;
+        let waits_for_append = waits_for_append(&past.lab(send.position), node, message.kind);
+        let mut route = Route { message, stops: Vec::new(), waits_for_append };
         route.add(past, Place::Queue(send.index), node, send.position);
         let Some((sent, id)) = route.leave_sender(past, send) else {
             return Some(route);
@@ -92,12 +107,6 @@ impl Route {
             route.add(past, place, route.message.to, position);
         }
         Some(route)
-    }
-
-    /// Returns whether the message waits until its sender has persisted its unstable state.
-    pub fn waits_for_append(&self) -> bool {
-        use MessageType::{MsgAppResp, MsgPreVoteResp, MsgVoteResp};
-        matches!(self.message.kind, MsgAppResp | MsgVoteResp | MsgPreVoteResp)
     }
 
     /// Returns whether the node sends the message to itself, so that it needs no transport.

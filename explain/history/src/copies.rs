@@ -3,7 +3,7 @@
 use super::operation::{Loss, Operation, OperationId, Whereabouts};
 use cluster::Cluster;
 use cluster::input::RequestId;
-use imbl::OrdMap;
+use imbl::{OrdMap, OrdSet};
 use litemap::LiteMap;
 use raft_core::{Entry, EntryId, Index, MessageType, NodeId, Payload};
 use std::cell::OnceCell;
@@ -16,6 +16,8 @@ pub(super) struct Owners {
     /// of that allocation, which the payload keeps from being reused. If the simulator ever copied
     /// a payload, the oracle would find a commit without a row.
     proposals: OrdMap<usize, (Payload, OperationId)>,
+    /// The proposals that wait for `propc`, each with its node and its number there.
+    pub blocked: OrdSet<(OperationId, NodeId, u64)>,
 }
 
 impl Owners {
@@ -31,6 +33,11 @@ impl Owners {
             Some((_, id)) => Some(*id),
             None => self.requests.get(&RequestId::of_write(entry)?).copied(),
         }
+    }
+
+    /// Returns a node at which a proposal of this write waits.
+    fn blocking_node(&self, id: OperationId) -> Option<NodeId> {
+        self.blocked.range((id, 0, 0)..(id + 1, 0, 0)).next().map(|(_, node, _)| *node)
     }
 }
 
@@ -73,6 +80,9 @@ impl<'a> Copies<'a> {
         if let Some(entry) = find_in(Cluster::entry) {
             return Some(Whereabouts::Log(entry));
         }
+        if let Some(node) = self.owners.blocking_node(id) {
+            return Some(Whereabouts::Blocked(node));
+        }
         let is_in_transit = find_in(Cluster::synced_entry).is_some()
             || write.request.is_some_and(|it| self.cluster.is_request_queued(it))
             || self.in_transit_for(write).get(&id) == Some(&true);
@@ -81,7 +91,9 @@ impl<'a> Copies<'a> {
 
     /// Returns whether any copy of a write is left, even one that cannot be committed.
     pub(super) fn is_left(&self, id: OperationId, write: &Operation) -> bool {
-        self.is_on_node(id, write) || self.in_transit_for(write).contains_key(&id)
+        self.is_on_node(id, write)
+            || self.owners.blocking_node(id).is_some()
+            || self.in_transit_for(write).contains_key(&id)
     }
 
     /// Returns whether a log or a disk has one of the entries of a write.

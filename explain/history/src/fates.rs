@@ -3,6 +3,7 @@
 //! A step's events name the writes that might have lost a copy. Only those are looked for, so the
 //! cost of a step does not grow with the number of undecided writes.
 
+mod blocked;
 mod entries;
 mod losses;
 
@@ -58,6 +59,7 @@ impl Fates {
         let mut judge = Judge { fates: self, history, news, step, cluster, suspects: Vec::new() };
         judge.register_operation();
         step.events.iter().for_each(|event| judge.follow_attempt(event));
+        step.events.iter().for_each(|event| judge.follow_blocked(event));
         step.events.iter().for_each(|event| judge.follow_entries(event));
         step.events.iter().for_each(|event| judge.find_suspects(event));
         judge.decide();
@@ -118,6 +120,11 @@ impl Judge<'_> {
 
     /// Remembers the entry that `node` has just made of a proposal, unless it has dropped that.
     fn identify_proposal(&mut self, id: OperationId, node: NodeId) {
+        if let Some(Event::Node(NodeEvent::ProposalBlocked { proposal, .. })) =
+            self.step.events.first()
+        {
+            return self.fates.owners.add_proposal(&proposal.entry, id);
+        }
         let is_dropped = self.step.events.iter().any(|event| {
             matches!(
                 event,

@@ -168,6 +168,8 @@ pub enum Whereabouts {
     Log(EntryId),
     /// A message, a queue or a WAL.
     Transit,
+    /// A proposal that waits for `propc` at this node.
+    Blocked(NodeId),
     /// No copy is left, but its client can send another.
     Retry,
 }
@@ -189,6 +191,8 @@ pub enum Loss {
     Overwritten,
     /// The client has sent it to a node that was down.
     NodeDown(NodeId),
+    /// The client has given up while the proposal was blocked at this node.
+    Cancelled(NodeId),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]

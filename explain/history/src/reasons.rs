@@ -79,6 +79,7 @@ impl View<'_> {
             Loss::Dropped(node, cause) => (cause.sentence(), node),
             Loss::NotAccepted(node) => (keys::FATE_NOT_ACCEPTED, node),
             Loss::NodeDown(node) => (keys::FATE_NODE_DOWN, node),
+            Loss::Cancelled(node) => (keys::FATE_CANCELLED, node),
             Loss::MessageLost => (keys::FATE_MESSAGE_LOST, 0),
             Loss::Overwritten | Loss::Superseded { .. } => (keys::FATE_OVERWRITTEN, 0),
         };
@@ -116,6 +117,9 @@ impl View<'_> {
                 self.speaker.say(keys::FATE_IN_LOGS, typed_args![count, nodes, value])
             }
             Whereabouts::Transit => self.speaker.say(keys::FATE_IN_TRANSIT, typed_args![count]),
+            Whereabouts::Blocked(node) => {
+                self.speaker.say(keys::FATE_BLOCKED, typed_args![count, node])
+            }
             Whereabouts::Retry => self.speaker.say(keys::FATE_RETRY, &[]),
         }
     }

@@ -5,6 +5,7 @@
 
 mod action;
 mod applying;
+mod blocked;
 mod clients;
 mod cluster_state;
 mod commits;
@@ -59,7 +60,9 @@ const HEADLINE_RULES: &[HeadlineRule] = &[
     faults::self_explanatory_input,
     clients::request_sent,
     proposals::proposal_received,
+    blocked::proposal_blocked,
     clients::request_ended,
+    blocked::proposal_cancelled,
     reads::read_message_delivered,
     repair::append_rejected,
     leaders::second_leader_elected,
@@ -70,6 +73,7 @@ const HEADLINE_RULES: &[HeadlineRule] = &[
     leaders::transfer_not_started,
     repair::conflict_truncated,
     replication::committed_entries_appended,
+    elections::commit_implied,
     commits::durable_on_quorum,
     inheritance::quorum_without_leader,
     inheritance::inherited_entries_committed,

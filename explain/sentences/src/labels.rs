@@ -67,6 +67,8 @@ pub fn rule_key(rule: Rule) -> Option<Key> {
         Rule::Raft(RaftRule::TruncateOnlyOnConflict) => keys::RULE_TRUNCATE_ONLY_ON_CONFLICT,
         Rule::PersistBeforeSend => keys::RULE_PERSIST_BEFORE_SEND,
         Rule::PersistVote => keys::RULE_PERSIST_VOTE,
+        Rule::PersistBeforeCampaign => keys::RULE_PERSIST_BEFORE_CAMPAIGN,
+        Rule::OneUnappliedChange => keys::RULE_ONE_UNAPPLIED_CHANGE,
         Rule::Raft(RaftRule::AppendCommitLimit) => return None,
     })
 }

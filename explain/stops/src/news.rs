@@ -303,7 +303,11 @@ fn catches_up(run: &Timeline, it: Move) -> bool {
 fn is_request_or_response(event: &Event) -> bool {
     match event {
         Event::Client(event) => !matches!(event, ClientEvent::RequestRetried { .. }),
-        Event::Node(NodeEvent::Proposed { .. } | NodeEvent::ProposalDropped { .. })
+        Event::Node(
+            NodeEvent::Proposed { .. }
+            | NodeEvent::ProposalDropped { .. }
+            | NodeEvent::ProposalBlocked { .. },
+        )
         | Event::Log(LogEvent::ConfChangeProposed { .. }) => true,
         _ => false,
     }

@@ -2,6 +2,7 @@
 
 use super::Raft;
 use crate::config::{ProbeStrategy, ReadOnlyOption};
+use crate::fixes::Fix;
 use crate::log::RaftLog;
 use crate::raftpb::Message;
 use crate::read_only::ReadState;
@@ -106,16 +107,24 @@ impl<S: Storage> Raft<S> {
         self.uncommitted_size
     }
 
-    /// Returns the messages queued for the next `Ready`, in order, except for vote responses and
-    /// `MsgAppResp`.
+    /// Returns the messages queued for the next `Ready`, in order, except for
+    /// [`msgs_after_append`](Self::msgs_after_append).
     pub fn outgoing(&self) -> &[Message] {
         &self.msgs
     }
 
-    /// Returns the queued vote responses and `MsgAppResp` messages, which wait until the unstable
-    /// state is persisted (etcd `msgsAfterAppend`).
+    /// Returns the queued messages that wait until the unstable state is persisted (etcd
+    /// `msgsAfterAppend`): vote responses, `MsgAppResp` and
+    /// [possibly](Self::delays_vote_requests) `MsgVote`.
     pub fn msgs_after_append(&self) -> &[Message] {
         &self.msgs_after_append
+    }
+
+    /// Returns whether a `MsgVote` is queued in `msgs_after_append`. Without asynchronous writes
+    /// that is unnecessary, because the application sends nothing before it has persisted the
+    /// `Ready`.
+    pub fn delays_vote_requests(&self) -> bool {
+        self.async_storage_writes && self.fixes.has(Fix::PersistBeforeCampaign)
     }
 
     /// Returns the confirmed reads that the next `Ready` will contain.
@@ -193,6 +202,13 @@ impl<S: Storage> Raft<S> {
     #[cfg(feature = "laboratory")]
     pub fn set_read_fixes(&mut self, on: bool) {
         self.has_read_fixes = on;
+    }
+
+    /// Sets whether the node has a fix, as it does by default. Without it, the node has etcd's bug.
+    /// Requires the `laboratory` feature.
+    #[cfg(feature = "laboratory")]
+    pub fn set_fix(&mut self, fix: Fix, on: bool) {
+        self.fixes.set(fix, on);
     }
 
     /// Stops returning committed entries to apply, as etcd does when `MaxSizePerMsg` and

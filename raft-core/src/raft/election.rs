@@ -41,6 +41,10 @@ impl<S: Storage> Raft<S> {
             self.events.push(RaftEvent::Unpromotable { id });
             return;
         }
+        // etcd does not look beyond the commit index (bug 558).
+        if let Some(index) = self.implied_commit() {
+            self.commit_implied(index);
+        }
         // The node might count the votes of the wrong members.
         if self.log.has_unapplied_conf_changes() {
             self.events.push(RaftEvent::CannotCampaign { id, term });

@@ -4,6 +4,7 @@ use super::{Raft, StepError};
 use crate::errors::{DropReason, Error, Malformed};
 use crate::event::ConfChangeRefusal::{MustLeaveJointFirst, NotInJoint, PossiblyUnapplied};
 use crate::event::{ConfChangeRefusal, IgnoredConfChange, RaftEvent};
+use crate::fixes::Fix;
 use crate::raftpb::EntryType::EntryNormal;
 use crate::raftpb::MessageType::MsgAppResp;
 use crate::raftpb::{ConfChangeV2, Entry, Message, Payload, payloads_size};
@@ -64,6 +65,9 @@ impl<S: Storage> Raft<S> {
                 Some(MustLeaveJointFirst)
             } else if !already_joint && wants_leave_joint {
                 Some(NotInJoint)
+            } else if self.refuses_empty_transition(&cc) {
+                // etcd accepts it, and panics when it is applied.
+                Some(MustLeaveJointFirst)
             } else {
                 None
             };
@@ -80,6 +84,11 @@ impl<S: Storage> Raft<S> {
             }
         }
         Ok(())
+    }
+
+    /// Returns whether `cc` is empty, but would enter a joint configuration instead of leaving one.
+    fn refuses_empty_transition(&self, cc: &ConfChangeV2) -> bool {
+        cc.changes.is_empty() && !cc.leave_joint() && self.fixes.has(Fix::RefuseEmptyTransition)
     }
 
     /// Logs that `change` was replaced with a no-op entry.

@@ -69,7 +69,7 @@ impl<S: Storage> RawNode<S> {
         }
         move_all(&mut r.read_states, &mut rd.read_states);
         rd.must_sync = must_sync(hard_st, prev, rd.entries.len());
-        if self.async_storage_writes {
+        if r.async_storage_writes {
             // The storage threads get their work as messages.
             if need_storage_append_msg(r, &rd) {
                 let m = self.new_storage_append_msg(&rd);
@@ -100,7 +100,7 @@ impl<S: Storage> RawNode<S> {
         let allow_unstable = self.apply_unstable_entries();
         let r = &mut self.raft;
         let ents = &rd.committed_entries[..];
-        if !self.async_storage_writes {
+        if !r.async_storage_writes {
             let steps = &mut self.steps_on_advance;
             // Only the node's responses to itself are left.
             move_all(&mut r.msgs_after_append, steps);
@@ -133,7 +133,7 @@ impl<S: Storage> RawNode<S> {
     )]
     pub fn advance(&mut self, ready: Box<Ready>) {
         assert!(
-            !self.async_storage_writes,
+            !self.raft.async_storage_writes,
             "Advance must not be called when using AsyncStorageWrites"
         );
         self.recycle(ready);

@@ -193,7 +193,7 @@ impl Clients {
         }
         let delay_ms = match wait {
             Wait::Retry(_) => RETRY_MS,
-            Wait::Entry | Wait::ReadState => self.timeout_ms,
+            Wait::Propc | Wait::Entry | Wait::ReadState => self.timeout_ms,
             Wait::Applied(index) => {
                 self.indexed_reads.insert((index, id));
                 // The timeout of the read keeps running.
@@ -206,7 +206,7 @@ impl Clients {
         due.map(|at_ms| self.timers.insert((at_ms, id)));
     }
 
-    /// Sets what a request waits for once a resumed node has accepted it. Its timeout keeps
+    /// Sets what a request waits for after it has been queued at its node. Its timeout keeps
     /// running.
     pub(crate) fn change_wait(&mut self, id: RequestId, wait: Wait) {
         if let Some(open) = self.open.get_mut(&id) {

@@ -1,9 +1,9 @@
 //! The simulated cluster: hosts, a network and clients under a virtual clock.
 //!
-//! Scheduled work runs in time order. Among work that is due at the same time, host stages run
-//! first, then message arrivals in the order of sending, then ticks, client timers, restarts and
-//! steady writes. All changes go through [`Cluster::apply`], which takes any input and ignores
-//! those that cannot be applied.
+//! Scheduled work runs in time order. Among work that is due at the same time, blocked proposals
+//! go first, then host stages, then message arrivals in the order of sending, then ticks, client
+//! timers, restarts and steady writes. All changes go through [`Cluster::apply`], which takes any
+//! input and ignores those that cannot be applied.
 mod backoff;
 mod checker_state;
 mod clients;

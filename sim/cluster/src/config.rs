@@ -3,10 +3,13 @@
 use crate::disk::Disk;
 use crate::input::Setting;
 use crate::network::LinkConfig;
-use crate::rule::Rules;
+use crate::rule::{Rule, Rules};
+use crate::storage::HostStorage;
 use crate::units::RATE_SCALE;
 use crate::version::SimulatorVersion;
-use raft_core::{ConfState, Config, NO_LIMIT, NodeId, ProbeStrategy, ReadOnlyOption, texts};
+use raft_core::{
+    ConfState, Config, Fix, NO_LIMIT, NodeId, ProbeStrategy, Raft, ReadOnlyOption, texts,
+};
 
 /// The maximum number of nodes in a cluster, including nodes that are added later.
 pub const MAX_NODES: usize = 9;
@@ -105,8 +108,9 @@ pub struct ClusterConfig {
     /// Whether a new leader appends no no-op entry, as in Figure 2 of the Raft paper.
     pub disable_no_op: bool,
     /// Whether the append thread persists all waiting messages with one fsync, and then delivers
-    /// their responses in order. It has no effect without asynchronous writes.
-    pub group_commit: bool,
+    /// their responses in order. It has no effect without asynchronous writes. `None` stands for
+    /// the default of the simulator's version.
+    pub group_commit: Option<bool>,
     /// Whether the initial members start through `StartNode`, which puts their membership into the
     /// log. They are down at first. Each [`Input::Next`](crate::input::Input::Next) starts one,
     /// even with the clock off, and other inputs are rejected until all have started.
@@ -166,7 +170,7 @@ impl Default for ClusterConfig {
             version: SimulatorVersion::default(),
             pre_vote_nodes: Vec::new(),
             disable_no_op: false,
-            group_commit: false,
+            group_commit: None,
             bootstrap: false,
             host: HostKind::default(),
         }
@@ -182,6 +186,12 @@ impl ClusterConfig {
             seed,
             ..Self::default()
         }
+    }
+
+    /// Returns whether asynchronous writes have a [group commit](Self::group_commit).
+    pub fn has_group_commit(&self) -> bool {
+        self.group_commit
+            .unwrap_or(self.version.has_default_group_commit())
     }
 }
 
@@ -221,6 +231,11 @@ texts! {
             /// The allowed inclusive range.
             allowed: (u64, u64),
         } => "{}", describe_number(name, *value, *allowed);
+        /// A rule is switched that the simulator's version does not have.
+        LaterRule {
+            /// The rule.
+            rule: Rule,
+        } => "the rule {rule} needs simulator version 5";
         /// All members are learners.
         NoVoter => "a cluster needs at least one voter";
         /// `raft-core` rejects its part of the configuration.
@@ -294,7 +309,19 @@ impl ClusterConfig {
             (1, MAX_INFLIGHT_MSGS),
         )?;
         self.raft_config(1).validate().map_err(ClusterError::Raft)?;
+        self.rules
+            .off()
+            .try_for_each(|rule| self.check_rule(rule))?;
         self.check_combinations()
+    }
+
+    /// Checks that the simulator's version has a rule.
+    pub(crate) fn check_rule(&self, rule: Rule) -> Result<(), ClusterError> {
+        if rule.exists_in(self.version) {
+            Ok(())
+        } else {
+            Err(ClusterError::LaterRule { rule })
+        }
     }
 
     fn check_combinations(&self) -> Result<(), ClusterError> {
@@ -377,7 +404,7 @@ impl ClusterConfig {
             raft,
             version: self.version,
             appends_no_op: !self.disable_no_op,
-            group_commit: self.group_commit,
+            group_commit: self.has_group_commit(),
             kind: self.host,
             bootstrap: self.bootstrap,
             members,
@@ -443,6 +470,17 @@ pub(crate) struct HostConfig {
     pub(crate) torn_tail: bool,
     /// The rules in force. The `raft` field has a copy of those that raft enforces.
     pub(crate) rules: Rules,
+}
+
+impl HostConfig {
+    /// Gives `raft` the fixes that the simulator's version has and no rule switches off.
+    pub(crate) fn set_fixes(&self, raft: &mut Raft<HostStorage>) {
+        raft.set_read_fixes(self.version.has_read_fixes());
+        for fix in Fix::ALL {
+            let is_off = self.rules.off().any(|rule| rule.fix() == Some(*fix));
+            raft.set_fix(*fix, self.version.has_open_bug_fixes() && !is_off);
+        }
+    }
 }
 
 /// Checks that `range` is in order and within the inclusive range `allowed`. `name` labels the

@@ -17,6 +17,7 @@ mod internals;
 mod job;
 mod node;
 mod places;
+mod propc;
 mod raft_node;
 mod ready_loop;
 mod server;
@@ -47,6 +48,7 @@ use crate::view::{HostStage, MessageView, ReplayView};
 use crate::wal::Wal;
 use imbl::Vector;
 use job::Job;
+use propc::Propc;
 use raft_core::{ConfState, Entry, Index, Message, NodeId, RawNode, Snapshot, Term};
 use snapshots::Compaction;
 use std::collections::VecDeque;
@@ -59,6 +61,8 @@ pub(crate) struct Host {
     id: NodeId,
     config: HostConfig,
     wal: Wal,
+    /// Whether a process has created the WAL, which can still be empty.
+    has_wal: bool,
     snapshots: SnapStore,
     /// The running process, or `None` while the node is down.
     process: Option<Process>,
@@ -79,6 +83,8 @@ pub(crate) struct Host {
     pub(crate) markers_before_stage: (Index, Index),
     /// The highest index that a crashed process had applied. Only views use it.
     pub(crate) applied_before_crash: Index,
+    /// The number of proposals that were blocked in crashed processes. Only views use it.
+    blocked_before_crash: u64,
     /// The messages that were duplicated, delayed, released or overtaken: the last one, and any
     /// that waited in the inbox with it. Only views use it.
     pub(crate) disturbed: Vec<MessageId>,
@@ -118,6 +124,7 @@ struct Process {
     async_writes: bool,
     /// Whether the append thread persists all waiting messages together.
     group_commit: bool,
+    propc: Propc,
     /// Whether `node.run` waits for `Advance`.
     advancec: bool,
     /// The node's term after the last `MsgTimeoutNow` that it received, or 0 if there was none.
@@ -172,6 +179,7 @@ impl Host {
             id,
             config,
             wal: Wal::default(),
+            has_wal: false,
             snapshots: SnapStore::default(),
             process: None,
             panic: None,
@@ -180,6 +188,7 @@ impl Host {
             config_at_crash: None,
             markers_before_stage: (0, 0),
             applied_before_crash: 0,
+            blocked_before_crash: 0,
             disturbed: Vec::new(),
             snapshot_lost_in_crash: None,
             first_revived: None,
@@ -326,6 +335,7 @@ impl Host {
         (self.panic, self.restart_due_ms) = (None, None);
         let node = self.id;
         let torn = self.wal.truncate_torn_record();
+        let bootstraps = self.must_bootstrap();
         let raft_events = self.start_process();
         let hard_state = self.wal.synced_hard_state();
         events.push(Event::Machine(MachineEvent::Restarted {
@@ -340,9 +350,7 @@ impl Host {
         for event in raft_events {
             events.push(Event::Node(NodeEvent::Raft { node, event }));
         }
-        if self.must_bootstrap()
-            && let Some(mut rc) = self.raft_node(events)
-        {
+        if bootstraps && let Some(mut rc) = self.raft_node(events) {
             rc.observe(None);
         }
     }

@@ -111,7 +111,8 @@ impl Input {
 pub enum NodeInput {
     /// Calls `Tick()` once, even if the main loop is waiting for the disk.
     Tick,
-    /// Runs the next stage of the node's host.
+    /// Runs the next stage of the node's host. If raft can receive a blocked proposal, that comes
+    /// first.
     Stage,
     /// Runs the next stage of a storage thread. Requires asynchronous storage writes.
     ThreadStage {

@@ -4,7 +4,8 @@
 //! raft-core's `AppendCommitLimit` is not offered, because switching it off has no effect in a
 //! cluster: a leader's probes never end below the last index at which the logs agree. The tests of
 //! raft-core show what that rule prevents.
-use raft_core::Rule as RaftRule;
+use crate::version::SimulatorVersion;
+use raft_core::{Fix, Rule as RaftRule};
 use std::fmt;
 use std::str::FromStr;
 
@@ -19,10 +20,14 @@ pub enum Rule {
     /// A host persists its vote in the HardState (paper, Figure 2). If the rule is off, the
     /// persisted HardState has no vote.
     PersistVote,
+    /// raft-core's [`Fix::PersistBeforeCampaign`]. If the rule is off, raft has etcd's bug.
+    PersistBeforeCampaign,
+    /// raft-core's [`Fix::OneUnappliedChange`]. If the rule is off, raft has etcd's bug.
+    OneUnappliedChange,
 }
 
 /// The names of all rules, in the order of [`Rule::ALL`].
-pub const NAMES: [&str; 12] = [
+pub const NAMES: [&str; 14] = [
     "own-term-commit",
     "log-matching-check",
     "up-to-date-vote",
@@ -35,10 +40,12 @@ pub const NAMES: [&str; 12] = [
     "truncate-only-on-conflict",
     "persist-before-send",
     "persist-vote",
+    "persist-before-campaign",
+    "one-unapplied-change",
 ];
 
 /// A one-line description of each rule, in the order of [`Rule::ALL`].
-pub const MEANINGS: [&str; 12] = [
+pub const MEANINGS: [&str; 14] = [
     "a leader commits by counting replicas only for entries of its own term (5.4.2)",
     "a follower accepts entries only if its log contains the previous entry (5.3)",
     "a node votes only for a candidate whose log is at least as up to date as its own (5.4.1)",
@@ -54,11 +61,15 @@ pub const MEANINGS: [&str; 12] = [
      truncate it (5.3)",
     "a node persists its state before it sends messages that depend on that state (Figure 2)",
     "a node persists its vote (Figure 2)",
+    "with asynchronous writes, a candidate requests votes only after it has persisted its term \
+     and log. etcd and simulator versions 1 to 4 lack this rule",
+    "a node applies all but the last membership change in its log before it campaigns. etcd and \
+     simulator versions 1 to 4 lack this rule",
 ];
 
 impl Rule {
     /// Every rule that the simulator can switch off.
-    pub const ALL: [Self; 12] = [
+    pub const ALL: [Self; 14] = [
         Self::Raft(RaftRule::OwnTermCommit),
         Self::Raft(RaftRule::LogMatchingCheck),
         Self::Raft(RaftRule::UpToDateVote),
@@ -71,6 +82,8 @@ impl Rule {
         Self::Raft(RaftRule::TruncateOnlyOnConflict),
         Self::PersistBeforeSend,
         Self::PersistVote,
+        Self::PersistBeforeCampaign,
+        Self::OneUnappliedChange,
     ];
 
     /// Returns the name of the rule in commands and files.
@@ -79,7 +92,23 @@ impl Rule {
             Self::Raft(rule) => rule.name(),
             Self::PersistBeforeSend => "persist-before-send",
             Self::PersistVote => "persist-vote",
+            Self::PersistBeforeCampaign => "persist-before-campaign",
+            Self::OneUnappliedChange => "one-unapplied-change",
         }
+    }
+
+    /// Returns the fix for a bug of etcd that this rule stands for, if any.
+    pub fn fix(self) -> Option<Fix> {
+        match self {
+            Self::PersistBeforeCampaign => Some(Fix::PersistBeforeCampaign),
+            Self::OneUnappliedChange => Some(Fix::OneUnappliedChange),
+            Self::Raft(_) | Self::PersistBeforeSend | Self::PersistVote => None,
+        }
+    }
+
+    /// Returns whether a version of the simulator has the rule.
+    pub fn exists_in(self, version: SimulatorVersion) -> bool {
+        self.fix().is_none() || version.has_open_bug_fixes()
     }
 }
 
@@ -126,6 +155,8 @@ pub struct Rules {
     raft: raft_core::Rules,
     send_first: bool,
     forget_vote: bool,
+    campaign_first: bool,
+    trust_commit_index: bool,
 }
 
 impl Rules {
@@ -142,6 +173,8 @@ impl Rules {
             Rule::Raft(rule) => self.raft.set(rule, on),
             Rule::PersistBeforeSend => self.send_first = !on,
             Rule::PersistVote => self.forget_vote = !on,
+            Rule::PersistBeforeCampaign => self.campaign_first = !on,
+            Rule::OneUnappliedChange => self.trust_commit_index = !on,
         }
     }
 
@@ -151,6 +184,8 @@ impl Rules {
             Rule::Raft(rule) => self.raft.holds(rule),
             Rule::PersistBeforeSend => !self.send_first,
             Rule::PersistVote => !self.forget_vote,
+            Rule::PersistBeforeCampaign => !self.campaign_first,
+            Rule::OneUnappliedChange => !self.trust_commit_index,
         }
     }
 

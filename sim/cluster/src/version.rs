@@ -61,6 +61,32 @@ impl SimulatorVersion {
         self >= Self::V5
     }
 
+    /// Returns whether raft has the [fixes](raft_core::Fix) for bugs that are open in etcd.
+    pub(crate) fn has_open_bug_fixes(self) -> bool {
+        self >= Self::V5
+    }
+
+    /// Returns whether a proposal waits while `propc` is nil, instead of reaching raft.
+    pub fn blocks_proposals(self) -> bool {
+        self >= Self::V5
+    }
+
+    /// Returns whether asynchronous writes have a group commit unless it is turned off.
+    pub fn has_default_group_commit(self) -> bool {
+        self >= Self::V5
+    }
+
+    /// Returns whether a member bootstraps again if its WAL exists but is empty.
+    pub(crate) fn bootstraps_from_empty_wal(self) -> bool {
+        self < Self::V5
+    }
+
+    /// Returns whether a script line that would be ignored, or be read in another way than it was
+    /// meant, is an error or gets its obvious meaning.
+    pub fn reads_scripts_strictly(self) -> bool {
+        self >= Self::V5
+    }
+
     /// Returns the version with this number, if there is one.
     pub fn from_number(number: u64) -> Option<Self> {
         let all = [Self::V1, Self::V2, Self::V3, Self::V4, Self::V5];

@@ -5,7 +5,9 @@ mod internals;
 mod places;
 
 pub use crate::clients::Wait as RequestWait;
-pub use host::{HostStage, HostThread, HostView, SnapshotView, ThreadView, WalRecordView};
+pub use host::{
+    HostStage, HostThread, HostView, ProposalView, SnapshotView, ThreadView, WalRecordView,
+};
 pub(crate) use internals::index_range;
 pub use internals::{
     ApplycView, Internals, MemoryStorageView, MessageFields, ReadOnlyView, ReadyView, ReplayView,

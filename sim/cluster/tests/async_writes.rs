@@ -9,7 +9,7 @@ use raft_core::{MessageType, NodeId};
 /// Returns a cluster with asynchronous writes and slow disks, and its leader.
 fn slow_disk_cluster(seed: u64) -> (Cluster, NodeId) {
     let (mut cluster, leader) = cluster_with_leader(seed, |c| {
-        c.async_writes = true;
+        (c.async_writes, c.group_commit) = (true, Some(false));
         c.fsync_ms = (80, 120);
     });
     run_for(&mut cluster, 900);
@@ -93,7 +93,7 @@ fn the_async_writes_setting_takes_effect_at_the_next_restart() {
 fn leader_before_fsync() -> (Cluster, NodeId) {
     let config = ClusterConfig {
         async_writes: true,
-        group_commit: true,
+        group_commit: Some(true),
         fsync_ms: (100, 100),
         ..ClusterConfig::with_nodes(1, 1)
     };

@@ -1,6 +1,7 @@
 //! Tests the replies, timeouts, retries and consistency guarantees of client requests.
 use crate::support::*;
 use cluster::Cluster;
+use cluster::SimulatorVersion;
 use cluster::event::{ClientEvent, Event, NodeEvent, UnknownReason};
 use cluster::input::{
     Input, InputError, NetworkInput, NodeInput, ReadMode, Request, RequestId, Setting,
@@ -175,7 +176,7 @@ fn a_read_through_a_node_that_lags_waits_until_it_has_applied_the_index() {
 
 #[test]
 fn a_request_that_raft_dropped_has_failed() {
-    let mut cluster = cluster(3, 5);
+    let mut cluster = configured_cluster(5, |config| config.version = SimulatorVersion::V4);
     let events = send_request(&mut cluster, 1, put("x", "1"));
     assert!(matches!(
         events[..],

@@ -1,5 +1,6 @@
 //! Tests the simulated cluster through its public API.
 mod async_writes;
+mod blocked_proposals;
 mod clients;
 mod crash;
 mod invalid_inputs;

@@ -52,6 +52,11 @@ texts! {
             /// The text of the command.
             command: String,
         } => "`{command}` is not possible: there is no leader";
+        /// A command has changed nothing.
+        NoEffect {
+            /// The text of the command.
+            command: String,
+        } => "`{command}` changes nothing";
         /// The condition of `run until` has not become true in time.
         NotReached {
             /// The text of the condition.

@@ -41,6 +41,12 @@ pub(super) enum Command {
         inputs: Vec<Input>,
         times: u64,
     },
+    /// Applies the inputs of a `set` that names one of the clients' two settings. Their input has
+    /// both, so the `kept` one is only known when the command runs.
+    SetKeeping {
+        inputs: Vec<Input>,
+        kept: ClientSetting,
+    },
     /// Runs several commands in order.
     Sequence(Vec<Command>),
     /// A statement that refers to `leader` and must be compiled again when it runs. `nodes` is the
@@ -83,6 +89,13 @@ pub(super) enum Command {
         diagram: Option<Box<DiagramCue>>,
         subject: Option<Box<SubjectCue>>,
     },
+}
+
+/// A field of [`Setting::Client`](cluster::input::Setting::Client).
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum ClientSetting {
+    Timeout,
+    Retries,
 }
 
 /// The part of the cluster state that a command prints.

@@ -10,6 +10,7 @@ use super::lines::{CommandText, Line, LineStart, Lines, Rewriter};
 use super::scope::{MarkRequirement, MarkUse, Scope};
 use super::spelling;
 use super::statement::Statement;
+use super::value::Value;
 use super::{Caption, NO_COMMAND, Names, OpenOptions, alias, commands};
 use etcd_scripts::{ERROR_LIMIT, ScriptError};
 use etcd_scripts::{Expected, Reason};
@@ -80,6 +81,8 @@ pub(super) struct Parser<'a> {
     marks: Vec<Arc<str>>,
     /// References to marks that might be defined later, each with the error to report otherwise.
     deferred_marks: Vec<(MarkUse, ScriptError)>,
+    /// The error to report if no command turns on asynchronous writes.
+    unused_group_commit: Option<ScriptError>,
     errors: Vec<ScriptError>,
     warnings: Vec<ScriptError>,
     scenario: Option<Scenario>,
@@ -124,6 +127,7 @@ impl<'a> Parser<'a> {
             earlier_marks,
             marks: Vec::new(),
             deferred_marks: Vec::new(),
+            unused_group_commit: None,
             errors: Vec::new(),
             warnings: Vec::new(),
             scenario: None,
@@ -174,9 +178,15 @@ impl<'a> Parser<'a> {
     fn parse_command(&mut self, text: &str, line_starts: &[LineStart]) -> Option<ParsedCommand> {
         let caption = self.comments.take_caption(line_starts[0].line);
         let (written, text) = (text, &*spelling::usual(text, self.nodes));
-        let scope = Scope::new(self.nodes);
+        let scope = Scope { reads_typed_values: self.is_strict(), ..Scope::new(self.nodes) };
         let parsed = Statement::parse(&mut TokenStream::new(text), &scope).and_then(|statement| {
             let step = self.compile(caption, &statement, &scope)?;
+            match scope.objection.take() {
+                Some(objection) if self.is_strict() => return Err(objection),
+                Some(objection) => scope.warn(objection),
+                None => {}
+            }
+            self.follow_group_commit(&statement, text, line_starts);
             for mut mark in scope.marks.take() {
                 // The answer to a question is evaluated at the end, so it can use a later mark.
                 if statement.spec.name == "ask" && mark.requirement == MarkRequirement::DefinedAbove
@@ -211,6 +221,23 @@ impl<'a> Parser<'a> {
                 self.errors.push(to_script_error(error, text, line_starts));
                 None
             }
+        }
+    }
+
+    fn is_strict(&self) -> bool {
+        let config = self.scenario.as_ref().map(|scenario| &scenario.setup.config);
+        config.is_none_or(|config| config.version.reads_scripts_strictly())
+    }
+
+    /// Notes a group commit that `cluster` asks for, until a command turns on asynchronous writes.
+    fn follow_group_commit(&mut self, statement: &Statement, text: &str, starts: &[LineStart]) {
+        let is_on = |name| statement.get(name) == Some(&Value::Bool(true));
+        if is_on("async-writes") {
+            self.unused_group_commit = None;
+        } else if is_on("group-commit") && self.is_strict() {
+            let offset = statement.value_offset("group-commit", 0);
+            let error = SyntaxError::new(offset, "async-writes=true with group-commit=");
+            self.unused_group_commit = Some(to_script_error(error, text, starts));
         }
     }
 
@@ -300,6 +327,8 @@ impl<'a> Parser<'a> {
     pub(super) fn finish(mut self) -> Result<Scenario, Vec<ScriptError>> {
         while self.next_line().is_some() {}
         if self.errors.len() < ERROR_LIMIT {
+            // It belongs to the first command.
+            self.errors.splice(..0, self.unused_group_commit);
             self.marks.sort_with_key(Clone::clone);
             let unknown = self.deferred_marks.into_iter();
             let unknown = unknown.filter(|(mark, _)| self.marks.binary_search(&mark.name).is_err());

@@ -54,3 +54,13 @@ pub fn with_seed(source: &str, seed: u64) -> String {
     }
     rewriter.finish()
 }
+
+/// Returns a scenario whose `cluster` command lacks an argument. Any other text is returned
+/// unchanged.
+pub(super) fn without_argument(source: &str, name: &str) -> String {
+    let mut rewriter = Rewriter::new(source);
+    if let Some(Header { written, statement }) = Header::read(source) {
+        rewriter.replace(&written, &statement.without(name).to_string());
+    }
+    rewriter.finish()
+}

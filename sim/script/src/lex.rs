@@ -288,5 +288,6 @@ pub(super) fn quote_if_needed(text: &str, forbidden: &str) -> String {
         !c.is_whitespace() && !c.is_control() && !"\"\\".contains(c) && !forbidden.contains(c)
     };
     let plain = !text.is_empty() && text != "#" && text.chars().all(plain);
-    if plain && find_placeholder(text).is_none() { text.to_string() } else { quote(text) }
+    let is_literal = find_placeholder(text).is_none() && crate::typed::is_literal(text);
+    if plain && is_literal { text.to_string() } else { quote(text) }
 }

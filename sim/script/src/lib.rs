@@ -19,6 +19,7 @@ mod limits;
 mod lines;
 mod list;
 mod scope;
+mod typed;
 
 mod caption;
 mod file;
@@ -73,7 +74,8 @@ pub use run::{Allowed, Caption, Expectation, Goal, Print, Run, SelectionCue};
 pub use single_input::parse_command_text;
 pub use subject_cue::{QuestionKind, SubjectCue, SubjectCues};
 pub use timeline::{ACTION_LIMIT, INPUT_LIMIT};
-pub use version::{pin_to_version, unpin};
+pub use typed::typed_write;
+pub use version::{pin_to_version, play_as_written_earlier, unpin, with_current_version};
 pub use write::write;
 pub use write::{Captions, write_captioned};
 

@@ -105,6 +105,8 @@ scenarios! {
     "without-read-quorum-round"
     "without-read-after-own-commit"
     "without-joint-quorum"
+    "without-persist-before-campaign"
+    "without-one-unapplied-change"
 }
 
 /// Returns the default options for viewing the scenario `id`.

@@ -6,7 +6,7 @@ mod unmet;
 
 pub use replay::Replay;
 
-use super::command::{self, Command};
+use super::command::{self, ClientSetting, Command};
 use super::commands;
 use super::file::{Scenario, Step};
 use super::limits::{MARK_LIMIT, MEGABYTE, OPERATION_LIMIT, OUTPUT_MB, step_operations};
@@ -18,7 +18,7 @@ use super::show;
 use super::subject_cue::SubjectCue;
 use cluster::Cluster;
 use cluster::event::{Event, MachineEvent};
-use cluster::input::Input;
+use cluster::input::{Input, NetworkInput, NodeInput, Setting};
 use etcd_scripts::Reason;
 use etcd_scripts::ScriptError;
 use std::cell::Cell;
@@ -161,6 +161,13 @@ impl Player {
         self.run.remarks.push(warning);
     }
 
+    /// Adds a warning unless the current line has one, which a `repeat` would multiply.
+    fn warn_once(&mut self, reason: Reason) {
+        if self.run.remarks.last().is_none_or(|last| last.line != self.line) {
+            self.run.remarks.push(self.error(reason));
+        }
+    }
+
     /// Notes that the cluster rejected the current command, and returns the error.
     fn reject(&mut self, reason: impl Into<Reason>) -> ScriptError {
         self.rejected = true;
@@ -178,6 +185,9 @@ impl Player {
         };
         match command {
             Command::Inputs { inputs, times } => self.push_repeatedly(inputs, *times)?,
+            Command::SetKeeping { inputs, kept } => {
+                inputs.iter().try_for_each(|input| self.push(self.keeping(input, *kept)))?;
+            }
             Command::Sequence(commands) => commands.iter().try_for_each(|one| self.execute(one))?,
             Command::NeedsLeader { statement, nodes } => {
                 let leader = leader(&self.run.timeline.lab().node_summaries()).map(|node| node.id);
@@ -226,6 +236,23 @@ impl Player {
             }
         }
         Ok(())
+    }
+
+    /// Returns `input` with the current value of the `kept` setting. In the scripts of earlier
+    /// simulator versions, that setting returns to its default.
+    fn keeping(&self, input: &Input, kept: ClientSetting) -> Input {
+        let cluster = self.run.timeline.lab().cluster();
+        let cluster = cluster.filter(|it| it.config().version.reads_scripts_strictly());
+        let mut input = input.clone();
+        if let (Input::Set(Setting::Client { timeout_ms, retries }), Some(cluster)) =
+            (&mut input, cluster)
+        {
+            match kept {
+                ClientSetting::Timeout => *timeout_ms = cluster.retry_policy().0,
+                ClientSetting::Retries => *retries = cluster.retry_policy().1,
+            }
+        }
+        input
     }
 
     /// Counts work, and fails if the run has done more than [`OPERATION_LIMIT`] operations.
@@ -277,6 +304,9 @@ impl Player {
             let spelled = commands::command_text(&input);
             let command = self.stepping_command.unwrap_or(&spelled).to_owned();
             return Err(self.reject(Reason::Rejected { command, error }));
+        }
+        if should_have_effect(&input) && self.run.timeline.events().is_empty() {
+            self.warn_once(Reason::NoEffect { command: commands::command_text(&input) });
         }
         let panicked =
             |event: &Event| matches!(event, Event::Machine(MachineEvent::Panicked { .. }));
@@ -351,6 +381,17 @@ impl Player {
             }
         }
     }
+}
+
+/// Returns whether an input is a partition, or ends a particular fault. If it changes nothing, it
+/// probably names the wrong nodes.
+fn should_have_effect(input: &Input) -> bool {
+    use NetworkInput::{HoldLink, Partition, Uncut};
+    matches!(
+        input,
+        Input::Network(Partition { .. } | Uncut { .. } | HoldLink { on: false, .. })
+            | Input::Node(_, NodeInput::StallDisk { on: false })
+    )
 }
 
 #[cfg(test)]

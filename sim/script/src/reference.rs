@@ -44,7 +44,7 @@ a caption, start a comment with a language tag, as in `# zh: 一次选举`.
 `expect` does not hold, a command fails or an [invariant](#invariants) is violated unexpectedly. To permit all
 violations, use `violated` in a `goal`, an `ask` or an `expect` that follows the first violation. `check` then lists
 each violated invariant that no `violated(NAME)` names. An unmet `goal` is an error only if you check a link or the
-directory of a lesson or challenge. `check` also warns about some likely mistakes.
+directory of a lesson or challenge. `check` and the web app also warn about some likely mistakes.
 See [limits](limits.md) for the maximum size of a script and its run.
 ";
 
@@ -61,7 +61,7 @@ const VALUES: &str = "## Values
 | FRACTION | a fraction of all messages, in steps of 0.1% | `5%`, `0.5%`, `0.05` |
 | TYPES | one message type, or several in parentheses | `MsgApp`, `(MsgVote,MsgVoteResp)` |
 | KEY, VALUE, COMMAND, NAME | a string without spaces, or a quoted string with the escapes `\\\"`, `\\\\`, `\\n`, `\\r`, `\\t` and `\\u{…}` | `x=1`, `\"x=a b\"`, `x=\"a b\"` |
-| COMMAND of `propose` | the same, but quotes around a value without spaces stay in the value, with a warning | `x=ab`, not `x=\"ab\"` |
+| | Quotes around a value and a final `;` are not part of it, and `＝` is read as `=`. To keep them, quote the whole string. | `x='ab';` is `x=ab`, unlike `\"x='ab';\"` |
 | EVERY/KEEP | take a snapshot after every EVERY applied entries and keep the last KEEP of them in the log, or `off` | `100/10`, `off` |
 | ENTRY | `TERM` alone, which gets a default command; `TERM:COMMAND`, where a no-op entry has an empty command; or `TERM+CHANGES` for a membership change | `2`, `2:x=1`, `2:`, `2+v4` |
 | CHANGE | `v` adds a voter, `l` adds a learner, and `r` removes a member | `v4`, `l5`, `r1` |

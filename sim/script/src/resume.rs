@@ -17,7 +17,8 @@ pub fn play_commands(timeline: Timeline, text: &str) -> (Timeline, Result<(), Ve
         return (timeline, Err(vec![ScriptError::new(1, reason)]));
     }
     // The parser requires `cluster` first. `shifted_up(1)` removes this line from line numbers.
-    let source = format!("cluster nodes={}\n{text}", lab.nodes().len());
+    let version = crate::version::argument(lab.version());
+    let source = format!("cluster nodes={}{version}\n{text}", lab.nodes().len());
     let marks = timeline.names().to_vec();
     let parser = || Parser::continuing(&source, &OpenOptions::default(), &marks);
     match parser().finish() {

@@ -13,12 +13,17 @@ use std::sync::Arc;
 pub(super) struct Scope {
     /// The number of nodes, or `None` if it is not known yet.
     pub(super) nodes: Option<u64>,
+    /// Whether keys and values are [read as they were meant](super::typed), instead of literally.
+    pub(super) reads_typed_values: bool,
     /// The marks that the command refers to.
     pub(super) marks: RefCell<Vec<MarkUse>>,
     /// The aliases that the command uses.
     pub(super) aliases: RefCell<Vec<AliasUse>>,
-    /// Problems that are not errors, because an earlier version accepted the command.
+    /// Likely mistakes in a command that does what it says.
     pub(super) warnings: RefCell<Vec<SyntaxError>>,
+    /// A part of the command that is ignored or contradicts another. That is an error, except in
+    /// the scripts of earlier simulator versions, where it is a warning.
+    pub(super) objection: RefCell<Option<SyntaxError>>,
 }
 
 /// A reference to a mark.
@@ -83,6 +88,10 @@ impl Scope {
 
     pub(super) fn warn(&self, error: SyntaxError) {
         self.warnings.borrow_mut().push(error);
+    }
+
+    pub(super) fn object(&self, error: SyntaxError) {
+        self.objection.borrow_mut().get_or_insert(error);
     }
 
     /// Records a reference to a mark, which is validated after the command has been parsed.

@@ -79,6 +79,14 @@ impl Statement {
         self
     }
 
+    /// Returns the statement without an argument.
+    pub(super) fn without(mut self, name: &str) -> Self {
+        if let Some(index) = self.spec.arg_index(name) {
+            self.values[index].clear();
+        }
+        self
+    }
+
     /// Returns the first value of an argument, if it was given.
     pub(super) fn get(&self, name: &str) -> Option<&Value> {
         self.all(name).first()
@@ -185,19 +193,28 @@ fn unknown_command(offset: usize, name: &str) -> SyntaxError {
     };
     let names: Vec<_> = commands::all().map(|spec| spec.name).collect();
     let mut error = SyntaxError::new(offset, expected).suggest(name, &names);
-    if let Some(equivalent) = equivalent_of_etcd_command(name) {
+    if let Some(equivalent) = meaning_of_guess(name) {
         error.similar = Some(equivalent.to_owned());
     }
     error
 }
 
-/// Returns the scenario command that does the work of a command in etcd's test scripts.
-fn equivalent_of_etcd_command(name: &str) -> Option<&'static str> {
+/// Returns the command that does the work of a common guess, or of a command in etcd's test
+/// scripts. The command with the closest spelling can do something quite different.
+fn meaning_of_guess(name: &str) -> Option<&'static str> {
     match name {
         "process-ready" | "process-append-thread" | "process-apply-thread" => Some("stage"),
         "deliver-msgs" => Some("deliver"),
         "compact" => Some("snapshot"),
         "tick-election" | "tick-heartbeat" => Some("tick"),
+        "slow-disk" => Some("set node=1 fsync=500ms"),
+        "stop" | "kill" => Some("crash"),
+        "start" => Some("restart"),
+        "wait" | "sleep" => Some("run"),
+        "timeout" | "elect" => Some("campaign"),
+        "transfer" => Some("transfer-leadership"),
+        "remove-node" => Some("propose-conf-change"),
+        "pre-vote" | "prevote" => Some("set prevote=true"),
         _ => None,
     }
 }

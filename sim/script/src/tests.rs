@@ -15,6 +15,7 @@ mod progress_events;
 mod roundtrip;
 mod simulator;
 mod spelling;
+mod strict;
 mod warnings;
 
 fn play_ok(source: &str) -> Run {

@@ -5,6 +5,7 @@ use super::list::{self, format_list};
 use super::predicate::{Expression, Predicate};
 use super::scope::Scope;
 use super::spec::ArgType;
+use super::typed::{typed_value, typed_write};
 use cluster::input::MAX_LOAD_RATE;
 use cluster::rule::{NAMES, Rule};
 use cluster::units;
@@ -79,6 +80,11 @@ pub(super) fn parse(
 ) -> ParseResult<Value> {
     let offset = lex::offset(input);
     let start = *input;
+    if scope.reads_typed_values
+        && let Some(value) = parse_typed(input, kind)
+    {
+        return Ok(value);
+    }
     let value = parse_unterminated(input, kind, scope)?;
     if let Some(expected) = likely_mistake(&start[..lex::offset(input) - offset], kind) {
         scope.warn(SyntaxError::new(offset, expected));
@@ -97,7 +103,30 @@ pub(super) fn parse(
 /// The `expected` text for a list of nodes where a command takes only one.
 pub(super) const ONE_NODE: &str = "one node per command";
 
-/// Returns what was probably meant by a write that released scripts take literally.
+/// Parses a key, a value or a write of one word as it was [meant](super::typed). Consumes nothing
+/// if something else comes next.
+fn parse_typed(input: &mut TokenStream<'_>, kind: ArgType) -> Option<Value> {
+    let mut rest = *input;
+    let word = lex::word(&mut rest)?;
+    // Escapes and placeholders are left to the literal reading, as is a quote that spans words.
+    let is_simple = !word.contains(['\\', '{']) && word.matches('"').count().is_multiple_of(2);
+    if word.starts_with('"') || !is_simple {
+        return None;
+    }
+    let value = match (kind, typed_write(word)) {
+        (ArgType::Key | ArgType::Value, _) => Value::Text(typed_value(word).into()),
+        (ArgType::Pair, (key, Some(value))) if !key.is_empty() => {
+            Value::Pair(key.into(), value.into())
+        }
+        (ArgType::Payload, (key, Some(value))) => Value::Text(format!("{key}={value}").into()),
+        (ArgType::Payload, (command, None)) => Value::Text(command.into()),
+        _ => return None,
+    };
+    *input = rest;
+    Some(value)
+}
+
+/// Returns what was probably meant by a write that is read literally.
 fn likely_mistake(written: &str, kind: ArgType) -> Option<&'static str> {
     if !matches!(kind, ArgType::Payload | ArgType::Pair) || written.starts_with('"') {
         return None;

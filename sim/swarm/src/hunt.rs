@@ -63,9 +63,9 @@ fn expected_invariant(rule: Rule) -> &'static str {
         Rule::Raft(OneVotePerTerm | QuorumSize | JointQuorum) | Rule::PersistVote => {
             "election-safety"
         }
-        Rule::Raft(OwnTermCommit | UpToDateVote | TruncateOnlyOnConflict | AppendCommitLimit) => {
-            "leader-completeness"
-        }
+        Rule::Raft(OwnTermCommit | UpToDateVote | TruncateOnlyOnConflict | AppendCommitLimit)
+        | Rule::PersistBeforeCampaign
+        | Rule::OneUnappliedChange => "leader-completeness",
         Rule::Raft(LogMatchingCheck) => "log-matching",
         Rule::Raft(ReadQuorumRound | ReadAfterOwnCommit) => "linearizable-history",
         Rule::Raft(HeartbeatCommitLimit) => "state-machine-safety",
@@ -100,6 +100,10 @@ impl Hunt {
             Rule::Raft(_) => {}
             Rule::PersistBeforeSend => weights.crash = 40,
             Rule::PersistVote => (weights.crash, weights.campaign) = (30, 30),
+            Rule::PersistBeforeCampaign => (weights.partition, weights.heal) = (2, 15),
+            Rule::OneUnappliedChange => {
+                (hunt.learners, weights.partition, weights.heal) = (2, 2, 15)
+            }
         }
 
         hunt
@@ -116,6 +120,8 @@ impl Hunt {
             } else {
                 ClusterConfig::default().max_size_per_msg
             },
+            async_writes: self.rule == Rule::PersistBeforeCampaign,
+            torn_tail: self.rule == Rule::OneUnappliedChange,
             clock: false,
             seed,
             ..ClusterConfig::default()

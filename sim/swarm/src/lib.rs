@@ -26,7 +26,7 @@ use cluster::rule::Rule;
 use cluster::{Cluster, ClusterConfig};
 use config::random_network_config;
 use inputs::random_load;
-use std::collections::VecDeque;
+use plans::Plan;
 use timeline::Timeline;
 use timeline::lab::Lab;
 
@@ -35,6 +35,12 @@ pub const RUN_LENGTH: usize = 2_000;
 
 /// The PRNG stream that generates configurations and inputs.
 const SWARM_STREAM: u64 = 2_000;
+/// The PRNG stream of [`Plan::interrupt_catching_up`].
+const INTERRUPTION_STREAM: u64 = SWARM_STREAM + 100;
+/// The average number of random inputs between two such plans.
+const INTERRUPTION_GAP: u64 = 500;
+/// The same in a hunt.
+const HUNT_GAP: u64 = 50;
 
 /// The strategy for picking the random inputs of a run.
 #[derive(Clone, Debug)]
@@ -65,8 +71,9 @@ pub struct RandomRun {
     host_faults: bool,
     /// The id of the newest message.
     last_id: u64,
-    /// Inputs that are applied before any more random ones.
-    planned: VecDeque<Input>,
+    planned: Plan,
+    /// Decides when and how a node is interrupted while it catches up.
+    interruptions: Prng,
     arrivals: Arrivals,
 }
 
@@ -105,7 +112,7 @@ impl RandomRun {
             panic!("seed {seed}: random configurations are valid: {error}")
         });
         let next_percent = 85 + rng.below(15);
-        let mut planned = VecDeque::new();
+        let mut planned = Plan::default();
         if matches!(recipe, Recipe::Everything) && config.async_writes && rng.below(2) == 0 {
             planned.extend(plans::group_commit(&cluster));
         }
@@ -120,6 +127,7 @@ impl RandomRun {
             host_faults,
             last_id: 0,
             planned,
+            interruptions: Prng::stream(seed, INTERRUPTION_STREAM),
             arrivals: Arrivals::default(),
         }
     }
@@ -147,21 +155,28 @@ impl RandomRun {
     }
 
     /// Takes the next planned input, or picks a random one according to the recipe. With host
-    /// faults, it occasionally plans a [`recovery`] or the removal of the leader.
+    /// faults, it occasionally plans a [`recovery`] or the removal of the leader. If a crash can
+    /// leave a node's disk behind its messages, it also plans such crashes.
     fn next_input(&mut self) -> Input {
         let (rng, cluster) = (&mut self.rng, expect_cluster(&self.lab));
-        match &self.recipe {
-            Recipe::Hunt(hunt) => return hunt.next_input(rng, cluster),
-            Recipe::Search(space) => return space.next_input(rng, cluster, self.last_id),
-            Recipe::Everything => {}
+        if let Recipe::Search(space) = &self.recipe {
+            return space.next_input(rng, cluster, self.last_id);
         }
-        let nodes = cluster.node_count();
         if cluster.next_to_start().is_some() {
             return Input::Next;
         }
-        if let Some(input) = self.planned.pop_front() {
+        if let Some(input) = self.planned.next_input(cluster) {
             return input;
         }
+        let config = cluster.config();
+        let gap = if let Recipe::Hunt(_) = self.recipe { HUNT_GAP } else { INTERRUPTION_GAP };
+        if (config.async_writes || config.torn_tail) && self.interruptions.below(gap) == 0 {
+            self.planned.interrupt_catching_up(&mut self.interruptions, cluster);
+        }
+        if let Recipe::Hunt(hunt) = &self.recipe {
+            return hunt.next_input(rng, cluster);
+        }
+        let nodes = cluster.node_count();
         let is_host_input =
             self.host_faults && rng.below(100) >= self.next_percent && rng.below(2) == 0;
         match rng.below(150) {

@@ -108,8 +108,11 @@ fn resolve_message_ids(config: &ClusterConfig, items: &[TrackedInput]) -> Vec<Tr
     let mut accepted = Vec::new();
     for item in items {
         let mut item = item.clone();
-        if let (&Input::Message(_, action), Some(message)) = (&item.input, item.message) {
-            let Some(found) = cluster.first_message_where(|view| fingerprint(view) == message)
+        if let (&Input::Message(id, action), Some(message)) = (&item.input, item.message) {
+            // Forwarded proposals on one link all have the same fingerprint.
+            let same = cluster.first_message_where(|it| it.id == id && fingerprint(it) == message);
+            let Some(found) =
+                same.or_else(|| cluster.first_message_where(|it| fingerprint(it) == message))
             else {
                 continue;
             };

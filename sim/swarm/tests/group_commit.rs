@@ -14,7 +14,7 @@ use test_support::sweep;
 fn busy_cluster(seed: u64) -> Cluster {
     let config = ClusterConfig {
         async_writes: true,
-        group_commit: true,
+        group_commit: Some(true),
         torn_tail: true,
         fsync_ms: (20, 200),
         snapshot_every: seed % 2 * 6,

@@ -75,3 +75,17 @@ fn a_hunt_finds_and_shrinks_a_violation() {
     let cluster = again.timeline.lab().cluster().expect("the script runs a cluster");
     assert!(swarm::violates(cluster, hunt.invariant));
 }
+
+#[test]
+fn the_hunts_for_the_bugs_of_etcd_find_them_only_without_the_fix() {
+    for rule in [Rule::PersistBeforeCampaign, Rule::OneUnappliedChange] {
+        let hunt = Hunt::for_rule(rule);
+        let violates = |seed, rule_off| {
+            let mut run = RandomRun::new(seed, Recipe::Hunt(hunt), rule_off);
+            run.play(2_500);
+            run.violation().is_some()
+        };
+        let seed = (0..100).find(|seed| violates(*seed, Some(rule)));
+        assert!(!violates(seed.expect("some seed has the bug"), None), "{rule}");
+    }
+}

@@ -26,6 +26,7 @@ pub fn is_key_step(lab: &Lab, events: &[Event]) -> bool {
             event,
             NodeEvent::Proposed { .. }
                 | NodeEvent::ProposalDropped { .. }
+                | NodeEvent::ProposalBlocked { .. }
                 | NodeEvent::TransferAsked { .. }
                 | NodeEvent::Raft { event: RaftEvent::SentSnapshot { .. }, .. }
         ),

@@ -139,7 +139,11 @@ fn classify_node_event(event: &NodeEvent) -> (NodeId, EventKinds) {
             StateType::Leader => (node, EventKinds::ROLE | EventKinds::ELECTION),
             _ => (node, EventKinds::ROLE),
         },
-        Proposed { node, .. } | ProposalDropped { node, .. } => (node, EventKinds::CLIENT),
+        Proposed { node, .. }
+        | ProposalDropped { node, .. }
+        | ProposalBlocked { node, .. }
+        | ProposalUnblocked { node, .. }
+        | ProposalCancelled { node, .. } => (node, EventKinds::CLIENT),
         TransferAsked { node, .. } | ForgetAsked { node } => (node, EventKinds::CLIENT),
         StageDone { node, .. } => (node, EventKinds::STAGE),
         SnapshotReported { node, .. } => (node, EventKinds::SNAPSHOT),

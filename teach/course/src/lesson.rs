@@ -127,4 +127,5 @@ pub fn without_solution(script: &str, run: &Run) -> String {
 /// Returns all errors in the script.
 pub fn run(script: &str) -> Result<Run, Vec<ScriptError>> {
     script::play(script, &OpenOptions::default())
+        .or_else(|errors| script::play_as_written_earlier(script).map(|(_, run)| run).ok_or(errors))
 }

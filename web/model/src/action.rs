@@ -344,6 +344,9 @@ pub enum Run {
     /// Returns to the step at which the current cluster or scenario opened, without the user's
     /// actions. This can be undone.
     StartOver,
+    /// Replays the actions of a run from an earlier simulator version under today's. This can be
+    /// undone.
+    ReplayInCurrentVersion,
     /// Returns to the step at which an embed has opened, and discards the reader's actions.
     ReturnToOpening,
     /// Undoes the last command. If there is none, returns to the previous run.

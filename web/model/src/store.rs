@@ -82,6 +82,8 @@ impl Store {
     /// options may name a lesson or script to fetch.
     pub fn new(options: Options, prefs: Prefs, motion: Motion) -> Self {
         let run = RunState::open(&options);
+        let earlier_run = run.of_earlier_url(&options);
+        let (is_earlier, run) = (earlier_run.is_some(), earlier_run.unwrap_or(run));
         let mut store = Store {
             playback: Playback::paused_at(run.timeline.lab().now_ms(), &options, motion),
             selection: Selection::of_leader(&run),
@@ -138,6 +140,9 @@ impl Store {
                 store.apply(fetch);
             }
             None => store.apply_start(pending),
+        }
+        if is_earlier {
+            store.report_earlier_version();
         }
         store
     }

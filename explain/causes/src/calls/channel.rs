@@ -2,8 +2,8 @@
 //! the other end of a channel directly.
 
 use crate::function;
+use raft_core::NodeId;
 use raft_core::calls::{Call, Value};
-use raft_core::{NONE, NodeId};
 use timeline::lab::Lab;
 
 /// A channel of `node.run`, of raftexample or of etcd's server.
@@ -47,13 +47,8 @@ impl Channel {
         }
     }
 
-    /// Returns whether `node.run` would have set `propc` to nil on a node, which it does while
-    /// there is no leader. A removed node's `propc` stays nil until the leader changes, which the
-    /// state does not show, so this is `false` for a node that is not a member.
+    /// Returns whether `node.run` has set `propc` to nil on a node.
     pub fn is_propc_nil(lab: &Lab, node: NodeId) -> bool {
-        let mut views = lab.node_summaries().into_iter();
-        let has_no_leader = views.any(|view| view.id == node && view.up && view.lead == NONE);
-        has_no_leader
-            && lab.internals(node).is_some_and(|it| it.tracker.progress().get(node).is_some())
+        lab.node_summaries().iter().any(|view| view.id == node && view.host.nil_propc.is_some())
     }
 }

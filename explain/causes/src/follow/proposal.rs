@@ -1,6 +1,7 @@
 //! The stops of a proposal, from the application that makes it to the leader's `appendEntry`.
 
 use super::{Ending, Happening, Line, Walk};
+use crate::blocked::{self, EndOfWait};
 use crate::calls::Calls;
 use crate::function;
 use crate::origin::{CallRef, message_argument};
@@ -42,12 +43,29 @@ impl Walk<'_> {
     /// Adds the stops of the proposal that was made in the step to `position`, by following it
     /// forward.
     pub(super) fn proposal_at(&mut self, position: usize) -> Option<Outcome> {
-        let index = self.past.step(position).calls.named(function::ServeHTTP).find(|at| {
-            let calls = &self.past.step(position).calls;
-            calls.inside(*at).any(|it| calls[it].name() == function::node::Propose)
-        })?;
-        let mut arrival = CallRef { position, index };
+        let mut arrival = match blocked::start_of_wait(self.past, position) {
+            Some(call) => self.around(call, function::ServeHTTP)?,
+            None => {
+                let calls = &self.past.step(position).calls;
+                let index = calls.named(function::ServeHTTP).find(|at| {
+                    calls.inside(*at).any(|it| calls[it].name() == function::node::Propose)
+                })?;
+                CallRef { position, index }
+            }
+        };
         loop {
+            if let Some((call, end)) = blocked::wait_within(self.past, arrival) {
+                self.add_wait(call);
+                match end {
+                    EndOfWait::Taken(run) => arrival = run,
+                    EndOfWait::Lost(position) => {
+                        let node = self.past.step(call.position).calls[call.index].node;
+                        self.add_without_call(position, node, Happening::WaitEnded);
+                        return Some(Outcome::Ended(Ending::Lost));
+                    }
+                    EndOfWait::Open => return Some(Outcome::Ended(Ending::Open)),
+                }
+            }
             let step = self.inside(arrival, function::Step);
             self.add_application(step.unwrap_or(arrival));
             let append = self.inside(arrival, function::appendEntry);
@@ -84,6 +102,9 @@ impl Walk<'_> {
         if is_own || self.around(inner, function::Process).is_some() {
             return;
         }
+        if let Some(call) = blocked::start_of_wait(self.past, inner.position) {
+            self.add_wait(call);
+        }
         for (name, callee, happening) in [
             (function::ServeHTTP, function::node::Propose, Happening::Served),
             (function::node::run, function::Step, Happening::TakenFromPropc),
@@ -92,6 +113,12 @@ impl Walk<'_> {
                 self.add(call, Line::Calling(callee), happening);
             }
         }
+    }
+
+    /// Adds the stops up to the call in which a proposal is blocked.
+    fn add_wait(&mut self, blocking: CallRef) {
+        self.add_application(blocking);
+        self.add(blocking, Line::Opening, Happening::Blocked);
     }
 
     /// Adds the stops of a forwarded proposal, and returns the call that receives it.
@@ -137,6 +164,10 @@ impl Walk<'_> {
             message.is_some_and(|it| key(it) == key(sent) && it.entries == sent.entries)
         };
         let place = (end.place == Place::Step).then_some((end.position, end.node))?;
-        self.find(place, function::Process, &is_this)
+        // A proposal that has waited was received in an earlier step.
+        match blocked::start_of_wait(self.past, end.position) {
+            Some(_) => self.find(place, function::node::run, &|_, _| true),
+            None => self.find(place, function::Process, &is_this),
+        }
     }
 }

@@ -137,16 +137,14 @@ fn handled_entry(event: &Event) -> Option<(NodeId, Index)> {
 }
 
 fn proposal(event: &Event) -> Option<Target> {
-    match event {
+    let command = match event {
         Event::Node(NodeEvent::Proposed { data, .. } | NodeEvent::ProposalDropped { data, .. }) => {
-            Some(Target {
-                entry: None,
-                command: data.clone(),
-                node: None,
-                election: None,
-                is_elsewhere: false,
-            })
+            data.clone()
         }
-        _ => None,
-    }
+        Event::Node(NodeEvent::ProposalBlocked { proposal, .. }) if proposal.is_own_write => {
+            proposal.to_string().into()
+        }
+        _ => return None,
+    };
+    Some(Target { entry: None, command, node: None, election: None, is_elsewhere: false })
 }

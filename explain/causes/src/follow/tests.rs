@@ -1,6 +1,7 @@
 //! Checks Follow against the values that its calls recorded, and against a replay of the run.
 
 use super::*;
+use crate::calls::Channel;
 use crate::test_runs::{random_run, scenario};
 use crate::why::{Reading, Variable, Watch};
 use cluster::event::{Event, LogEvent, NodeEvent};
@@ -17,11 +18,17 @@ fn follow(timeline: &Timeline) -> Journey {
 
 fn proposals(timeline: &Timeline) -> Vec<usize> {
     let mut lab = timeline.origin().clone();
-    let proposes = |event: &Event| {
-        matches!(event, Event::Node(NodeEvent::Proposed { .. } | NodeEvent::ProposalDropped { .. }))
+    let proposes = |event: &Event| match event {
+        Event::Node(NodeEvent::Proposed { .. } | NodeEvent::ProposalDropped { .. }) => true,
+        Event::Node(NodeEvent::ProposalBlocked { proposal, .. }) => proposal.is_own_write,
+        _ => false,
     };
     let steps = (1..).zip(timeline.inputs().iter());
-    steps.filter_map(|(at, input)| lab.apply(&input).iter().any(proposes).then_some(at)).collect()
+    let is_new = |events: Vec<Event>| {
+        !matches!(events[..], [Event::Node(NodeEvent::ProposalUnblocked { .. }), ..])
+            && events.iter().any(proposes)
+    };
+    steps.filter_map(|(at, input)| is_new(lab.apply(&input)).then_some(at)).collect()
 }
 
 fn describe(timeline: &Timeline, journey: &Journey) -> String {
@@ -86,9 +93,8 @@ fn a_proposal_without_a_leader_ends_where_it_is_dropped() {
     let timeline = script::open("cluster clock=off\npropose 1 x=1", &Default::default());
     expect![[r#"
         n1 ServeHTTP: HttpRequest::Put(write) => self.propose_write(&write),
-        n1 node.run: Propc(Msg::Prop(data)) => rn.propose(data.0).into(),
-        n1 forward_proposal: if lead == NONE {
-        Lost"#]]
+        n1 stepWithWaitOption: if self.propc.blocks() {
+        Open"#]]
     .assert_eq(&from_first_proposal(timeline.expect("it runs")));
 }
 
@@ -242,6 +248,7 @@ fn check_stop(past: &mut Past, stop: &Stop, entry: Option<EntryId>, command: &st
         (_, None) => step.events.iter().any(|it| {
             use cluster::event::{MachineEvent::Crashed, NetworkEvent::Lost};
             matches!(it, Event::Network(Lost { .. }) | Event::Machine(Crashed { .. }))
+                || matches!(it, Event::Node(NodeEvent::ProposalCancelled { .. }))
         }),
     }
 }
@@ -288,6 +295,7 @@ fn check_journey(timeline: &Timeline, journey: &Journey, command: &str) -> Resul
             let is_loss = matches!(
                 last,
                 ProposalDropped
+                    | WaitEnded
                     | MessageLost(_)
                     | Overwritten
                     | LostInCrash
@@ -329,4 +337,25 @@ fn on_random_runs_every_stop_handles_the_entry_and_the_last_one_is_its_fate() {
         let count = endings.iter().flatten().filter(|it| **it == ending).count();
         assert!(count as u64 >= sweep::size(100), "only {count} journeys are {ending:?}");
     }
+}
+
+/// `node.run` sets `propc` to nil when it loses its leader, and sets it again at the next one.
+#[test]
+fn no_call_tree_receives_from_a_nil_channel() {
+    let mut received = 0;
+    for seed in 0..30 {
+        let timeline = crate::test_runs::random_run(seed);
+        let mut lab = timeline.origin().clone();
+        for input in timeline.inputs().iter() {
+            let before = lab.node_summaries();
+            let (events, calls) = Calls::record(|| lab.apply(&input));
+            // A node that resumes can learn of a leader and receive a proposal in one step.
+            let is_resuming = matches!(events[..], [Event::Machine(_), ..]);
+            for call in calls.iter().filter(|it| Channel::of(it) == Some(Channel::Prop)) {
+                received += 1;
+                assert!(is_resuming || before[call.node as usize - 1].lead != 0, "seed {seed}");
+            }
+        }
+    }
+    assert!(received > 100, "{received}");
 }

@@ -1,6 +1,7 @@
 //! The cause of a call. It is the trigger and not every input: the cause of a commit is the
 //! response that completed the quorum.
 
+use crate::blocked;
 use crate::calls::{Calls, is_host_call};
 use crate::function;
 use crate::origin::{CallRef, Item, completed_stage, count_queued, message_argument, send_of};
@@ -63,7 +64,10 @@ impl Effect {
                 Some(index) => self.follow(past, &Item::Committed(index), self.position),
                 None => Cause::Unrecorded,
             },
-            _ => Cause::None,
+            _ => match blocked::start_of_wait(past, self.position) {
+                Some(call) => earlier(past, Some(call), None),
+                None => Cause::None,
+            },
         }
     }
 

@@ -33,6 +33,8 @@ struct Node {
     applied: Index,
     /// Each position at which the commit index rose, with its previous value.
     commits: Vec<(usize, Index)>,
+    /// The position at which each proposal was blocked.
+    blocked: BTreeMap<u64, usize>,
     /// The position at which the node last accepted a snapshot.
     restored: usize,
     /// The position at which a snapshot last could have become due.
@@ -137,6 +139,16 @@ impl Oracle {
             Event::Log(LogEvent::Compacted { node, .. }) => {
                 let due = self.node(node).snapshot_due;
                 self.add_own_cause((position, node), due);
+            }
+            Event::Node(NodeEvent::ProposalBlocked { node, ref proposal, .. }) => {
+                self.node(node).blocked.insert(proposal.number, position);
+            }
+            // The cause of a forwarded proposal is its message.
+            Event::Node(NodeEvent::ProposalUnblocked { node, ref proposal })
+                if !matches!(all[1], Event::Network(_)) =>
+            {
+                let blocked = self.node(node).blocked[&proposal.number];
+                self.add_own_cause((position, node), blocked);
             }
             Event::Machine(MachineEvent::Crashed { node, .. }) => {
                 let node = self.node(node);

@@ -72,7 +72,7 @@ fn check_chain(context: &str, oracle: &Oracle, answer: &mut Answer) {
     // A resumed node also handles the requests that waited for it, which have no cause.
     let is_request = last.effect.call.is_some_and(|call| {
         let entry = &last.step.calls[cause::entry_point(&last.step.calls, call)];
-        matches!(entry.function.etcd, "Propose" | "ReadIndex")
+        matches!(entry.function.etcd, "Propose" | "ReadIndex" | "stepWithWaitOption")
     });
     // No row stands for step 0.
     let missed = causes(&chain[chain.len() - 1]).first().is_some_and(|it| it.0 > 0);

@@ -188,9 +188,12 @@ impl Writer<'_> {
     }
 
     fn tell_undecided(&mut self, ids: &[OperationId]) {
+        let is_blocked = |id: &OperationId| {
+            matches!(self.view.fate(*id), Some(Fate::Undecided(Whereabouts::Blocked(_))))
+        };
         let sentence = match self.view.speaker.step.working_leader() {
-            Some(_) => keys::CONCLUSION_UNDECIDED,
-            None => keys::CONCLUSION_WAITS,
+            None if !ids.iter().any(is_blocked) => keys::CONCLUSION_WAITS,
+            _ => keys::CONCLUSION_UNDECIDED,
         };
         let index = |id: &OperationId| match self.view.fate(*id)? {
             Fate::Undecided(Whereabouts::Log(entry)) => Some(entry.index),

@@ -45,7 +45,7 @@ fn each_setting_has_its_effect_and_the_headline_names_the_queue() {
         ("", "set fsync=300ms node=1", "disk of n1, the leader"),
         ("async-writes=true", "", "Writes commit"),
         ("fsync=100ms", "", "slow disks of n1"),
-        ("fsync=100ms async-writes=true", "", "the append thread"),
+        ("fsync=100ms async-writes=true group-commit=false", "", "the append thread"),
     ];
     let measure = |(settings, fault, state)| {
         let run = under_load(settings, fault);
@@ -76,7 +76,7 @@ fn each_setting_has_its_effect_and_the_headline_names_the_queue() {
 #[test]
 fn with_a_group_commit_asynchronous_writes_are_no_slower_than_the_synchronous_loop() {
     let [synchronous, separate, grouped] =
-        ["", "async-writes=true", "async-writes=true group-commit=true"].map(|settings| {
+        ["", "async-writes=true group-commit=false", "async-writes=true"].map(|settings| {
             let run = play(&format!(
                 "cluster nodes=3 seed=2 fsync=120ms {settings}\ncampaign 1\nrun until quiet
                 load 20/s\nrun 5s\nload off\nrun 3s"
@@ -126,7 +126,7 @@ fn routine_writes_have_no_row_and_no_line() {
 
 #[test]
 fn a_leader_whose_own_disk_lags_has_nothing_to_send_to_itself() {
-    let run = under_load("fsync=100ms async-writes=true", "");
+    let run = under_load("fsync=100ms async-writes=true group-commit=false", "");
     let headline = narration::describe_step(run.lab(), &[], Depth::Etcd).headline_text(Locale::EN);
     assert_eq!(headline.matches("n1").count(), 1, "{headline}");
 }

@@ -202,7 +202,8 @@ pub(super) fn is_term_change(event: &Event) -> bool {
 }
 
 fn is_proposal(event: &Event) -> bool {
-    matches!(event, Event::Node(NodeEvent::Proposed { .. } | NodeEvent::ProposalDropped { .. }))
+    use NodeEvent::{ProposalBlocked, ProposalDropped, Proposed};
+    matches!(event, Event::Node(Proposed { .. } | ProposalDropped { .. } | ProposalBlocked { .. }))
 }
 
 fn starts_action(event: &Event) -> bool {

@@ -221,7 +221,7 @@ fn with_fate_of_write(step: &StepContext, cluster: &Cluster, draft: Draft, id: R
             }
         }
     };
-    draft
+    super::blocked::with_blocked_copies(step, draft, id)
         .reason_if(is_being_forwarded(step, id), TOLD_GAVE_UP_IN_FLIGHT)
         .reason(TOLD_GAVE_UP_UNKNOWN)
 }
@@ -321,8 +321,10 @@ pub(super) fn request_pending(step: &StepContext) -> Option<Draft> {
             Some(index) => draft
                 .with_entry_of_request(index)
                 .reason_if(node.log.machine < index, TOLD_PENDING_APPLY),
-            None => draft.reason_if(is_being_forwarded(step, open.id), TOLD_GAVE_UP_IN_FLIGHT),
+            None => super::blocked::with_blocked_copies(step, draft, open.id)
+                .reason_if(is_being_forwarded(step, open.id), TOLD_GAVE_UP_IN_FLIGHT),
         },
+        RequestWait::Propc => super::blocked::with_blocked_copies(step, draft, open.id),
         RequestWait::Applied(index) => {
             draft.with_entry_of_request(index).reason(TOLD_PENDING_APPLY)
         }

@@ -7,7 +7,7 @@ use crate::draft::{Draft, short_of_quorum};
 use crate::fact::typed_args;
 use crate::format::Depth;
 use crate::step_context::StepContext;
-use cluster::event::{Event, NetworkEvent, NodeEvent};
+use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::view::NodeView;
 use i18n::keys::*;
 use raft_core::{MessageType, NodeId, RaftEvent, StateType};
@@ -43,9 +43,8 @@ pub(super) fn campaign_started(step: &StepContext, event: &Event) -> Option<Draf
         () if others.is_empty() => TOLD_STANDS_ALONE,
         () => TOLD_STANDS_ASKS,
     };
-    // With asynchronous writes, only the candidate's own vote waits for the disk.
-    let requests_wait =
-        consequence == TOLD_STANDS_ASKS && view.host.disk_stalled && !view.host.is_async();
+    let needs_disk = !view.host.is_async() || delays_vote_requests(step, node);
+    let requests_wait = consequence == TOLD_STANDS_ASKS && view.host.disk_stalled && needs_disk;
     let args = typed_args![
         node,
         term,
@@ -94,6 +93,23 @@ pub(super) fn campaign_started(step: &StepContext, event: &Event) -> Option<Draf
         draft = draft.suggest(TOLD_HEAL_NEXT);
     }
     Some(draft.suggest(TOLD_PLAY_NEXT).suggest_recovery())
+}
+
+/// Returns whether the vote requests of a node wait for its append thread. In etcd, only the
+/// candidate's own vote does.
+pub(super) fn delays_vote_requests(step: &StepContext, node: NodeId) -> bool {
+    let raft = step.lab.cluster().and_then(|cluster| cluster.raft(node));
+    raft.is_some_and(|raft| raft.delays_vote_requests())
+}
+
+/// Describes a node that commits a membership change instead of campaigning without it.
+pub(super) fn commit_implied(step: &StepContext, event: &Event) -> Option<Draft> {
+    let RaftEvent::ImpliedCommit { id: node, index } = *logged(event)? else {
+        return None;
+    };
+    let draft = Draft::new(TOLD_IMPLIED_COMMIT, typed_args![node, index]).at(&[index]);
+    let is_commit = |other: &Event| matches!(other, Event::Log(LogEvent::Committed { .. }));
+    Some(Action::containing(step, event).cover(draft.reason(TOLD_IMPLIED_COMMIT_WHY), is_commit))
 }
 
 /// Describes a node that does not start an election, although it was asked to or timed out.

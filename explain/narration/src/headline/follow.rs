@@ -20,6 +20,10 @@ use timeline::lab::Lab;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Happening {
     Served,
+    /// The proposal has to wait for `propc`.
+    Blocked,
+    /// The waiting proposal is cancelled, or lost in a crash.
+    WaitEnded,
     TakenFromPropc,
     /// A follower queues the proposal for this leader.
     Forwarded(NodeId),
@@ -195,6 +199,9 @@ impl Step<'_> {
         let removal = |sentence| removal(step, entry, sentence);
         Some(match *happening {
             Happening::Served => plain(TOLD_FOLLOW_SERVED),
+            Happening::Blocked => plain(TOLD_FOLLOW_BLOCKED),
+            Happening::WaitEnded if step.node(node)?.up => plain(TOLD_FOLLOW_CANCELLED),
+            Happening::WaitEnded => plain(TOLD_FOLLOW_CRASH_ENDS_WAIT),
             Happening::TakenFromPropc => plain(TOLD_FOLLOW_TAKEN),
             Happening::Forwarded(leader) => with_peer(TOLD_FOLLOW_FORWARDED, leader),
             Happening::ProposalDropped => plain(TOLD_FOLLOW_DROPPED),
@@ -238,6 +245,11 @@ impl Step<'_> {
             Happening::Campaigned(it) if it.is_pre_vote => plain(TOLD_FOLLOW_PRE_CANDIDATE),
             Happening::Campaigned(it) => it.draft(step, TOLD_FOLLOW_CANDIDATE, false),
             Happening::OwnVoteQueued(it) => it.draft(step, TOLD_FOLLOW_OWN_BALLOT, true),
+            Happening::VoteRequested(it)
+                if !it.is_pre_vote && super::elections::delays_vote_requests(step, node) =>
+            {
+                it.draft(step, TOLD_FOLLOW_REQUESTS_LATER, false)
+            }
             Happening::VoteRequested(it) => it.draft(step, TOLD_FOLLOW_REQUESTS, false),
             Happening::RequestSent(it) => it.draft(step, TOLD_FOLLOW_BALLOT_SENT, false),
             Happening::LogChecked(candidate, true) => with_peer(TOLD_FOLLOW_LOG_CURRENT, candidate),

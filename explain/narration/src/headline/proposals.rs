@@ -2,7 +2,7 @@
 //! each one.
 
 use super::action::{Action, logged};
-use super::progress;
+use super::{blocked, progress};
 use crate::arg::{Arg, shorten};
 use crate::draft::Draft;
 use crate::fact::typed_args;
@@ -48,6 +48,7 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
             Event::Client(ClientEvent::RequestSent { .. }) | Event::Log(LogEvent::Appended { .. })
         )
     });
+    let draft = draft.reason_if(blocked::is_unblocking(step), TOLD_UNBLOCKED);
     if let Some(index) = appended_index(action) {
         let draft = draft.with_args(typed_args![index]).at(&[index]);
         let draft = if is_change {

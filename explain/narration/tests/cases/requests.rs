@@ -120,18 +120,17 @@ fn a_committed_write_is_found_after_compaction() {
 fn a_dropped_last_attempt_and_the_end_of_its_request_are_both_reported() {
     assert_narrates(
         &format!(
-            "cluster nodes=3 client-timeout=300ms client-retries=1\n{ELECTED}
+            "cluster nodes=3 client-timeout=300ms client-retries=1 forwarding=false\n{ELECTED}
             cut 2->1
             cut 3->1
             put 1 x=1
             run 200ms
             isolate 1
-            forget-leader 2
             run until unknown(1)"
         ),
         &[
             "The client retries x=1 on n2. The previous attempt timed out.",
-            "n2 drops x=1 because it knows of no leader.",
+            "n2 drops x=1 because it is not the leader",
             "The client gives up on x=1.",
             "The write is on a quorum of disks as entry 2",
         ],
@@ -203,16 +202,29 @@ fn a_new_leader_defers_a_read_and_a_node_without_a_leader_drops_it() {
 }
 
 #[test]
-fn a_removed_leader_keeps_leading_and_drops_proposals() {
-    assert_narrates(
-        &format!(
-            "cluster nodes=3\n{ELECTED}
+fn a_removed_leader_keeps_leading_and_takes_no_proposals() {
+    let script = |version| {
+        format!(
+            "cluster nodes=3 simulator={version}\n{ELECTED}
             propose-conf-change 1 r1
             run until voters(2) == (2,3) && voters(3) == (2,3)
             put 1 x=1
             put 2 y=1
             run until unknown(2)"
-        ),
+        )
+    };
+    assert_narrates(
+        &script(5),
+        &[
+            "The proposal x=1 waits at n1. n1 has applied its own removal",
+            "The proposal y=1 waits at n1.",
+            "The client gives up on y=1.",
+            "A proposal with this write still waits at n1.",
+        ],
+        &["drops"],
+    );
+    assert_narrates(
+        &script(4),
         &[
             "n1 is no longer a voter but remains the leader",
             "n1 is still the leader, but it drops x=1 because it is no longer a member",
@@ -385,4 +397,19 @@ fn every_sentence_shortens_a_long_value() {
     let cut = Vec::from_iter(cut);
     assert!(cut.len() > 5, "{text}");
     assert!(cut.iter().all(|word| word.ends_with('…') && word.chars().count() <= 41), "{text}");
+}
+
+#[test]
+fn a_write_waits_for_a_leader_unless_the_server_cancels_it() {
+    let script = |settings| format!("cluster nodes=3 {settings}\nput 1 x=1\nrun 3s");
+    assert_narrates(
+        &script(""),
+        &["The proposal x=1 waits at n1. n1 knows of no leader", "The proposal has waited for n1"],
+        &["drops"],
+    );
+    assert_narrates(
+        &script("host=etcdserver client-timeout=500ms"),
+        &["The proposal x=1 waits at n1.", "n1 cancels the waiting proposal x=1."],
+        &["has waited", "still waits"],
+    );
 }

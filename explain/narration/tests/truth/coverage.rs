@@ -249,6 +249,9 @@ fn node_duty(event: &NodeEvent) -> Option<Duty> {
             Duty::about(node, &[TOLD_FORWARDS, TOLD_TAKES, TOLD_TAKES_ALONE])
         }
         NodeEvent::ProposalDropped { node, .. } => Duty::about(node, PROPOSAL_DROPPED),
+        NodeEvent::ProposalBlocked { node, .. } => Duty::about(node, &[TOLD_BLOCKED]),
+        NodeEvent::ProposalUnblocked { node, .. } => Duty::about(node, &[TOLD_UNBLOCKED]),
+        NodeEvent::ProposalCancelled { node, .. } => Duty::about(node, &[TOLD_CANCELLED]),
         NodeEvent::RoleChanged { node, from, to, .. } => Duty::about(
             node,
             match (from, to) {
@@ -315,6 +318,7 @@ fn log_duty(event: &LogEvent) -> Option<Duty> {
             node,
             &[
                 TOLD_COMMIT_INDEX,
+                TOLD_IMPLIED_COMMIT,
                 TOLD_KNOWS,
                 TOLD_KNOWS_ALL,
                 TOLD_LEARNS,
@@ -414,6 +418,7 @@ fn client_duty(event: &ClientEvent) -> Duty {
         ClientEvent::RequestSent { node, .. } => Duty::about(
             *node,
             &[
+                TOLD_BLOCKED,
                 TOLD_FORWARDS,
                 TOLD_READ,
                 TOLD_READ_ASKED,

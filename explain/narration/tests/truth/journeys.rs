@@ -73,6 +73,7 @@ fn stops(mut run: Timeline) -> Due {
             Event::Node(
                 NodeEvent::Proposed { .. }
                 | NodeEvent::ProposalDropped { .. }
+                | NodeEvent::ProposalBlocked { .. }
                 | NodeEvent::RoleChanged { to: raft_core::StateType::Candidate, .. },
             ) => Target::of_step(&run),
             Event::Log(LogEvent::Appended { node, last, .. }) => {

@@ -41,7 +41,11 @@ pub(crate) fn is_input(event: &Event) -> bool {
     matches!(
         event,
         Event::Network(NetworkEvent::Delivered { .. })
-            | Event::Node(NodeEvent::Proposed { .. } | NodeEvent::ProposalDropped { .. })
+            | Event::Node(
+                NodeEvent::Proposed { .. }
+                    | NodeEvent::ProposalDropped { .. }
+                    | NodeEvent::ProposalBlocked { .. }
+            )
     )
 }
 

@@ -230,7 +230,7 @@ pub(crate) fn generate(
         Hosts::Random => swarm::random_hosts(seed, &mut config),
         Hosts::Plain => {}
         Hosts::WithoutNoOp => config.disable_no_op = true,
-        Hosts::WithGroupCommit => config.group_commit = true,
+        Hosts::WithGroupCommit => config.group_commit = Some(true),
     }
     let mut rng = Prng::stream(seed, 78);
     let start = Cluster::new(config).expect("the configuration is valid");

@@ -270,7 +270,9 @@ impl Merged<'_> {
         use cluster::event::LogEvent::{ConfChangeDropped, ConfChangeProposed};
         let reaches_node = |event: &&Event| match event {
             Event::Node(
-                NodeEvent::Proposed { node, .. } | NodeEvent::ProposalDropped { node, .. },
+                NodeEvent::Proposed { node, .. }
+                | NodeEvent::ProposalDropped { node, .. }
+                | NodeEvent::ProposalBlocked { node, .. },
             )
             | Event::Log(ConfChangeProposed { node, .. } | ConfChangeDropped { node, .. }) => {
                 self.is_own_node(*node)

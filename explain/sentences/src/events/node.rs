@@ -3,7 +3,7 @@ use super::EventDescription;
 use crate::arg::shorten;
 use crate::format::{Field, entries, range, stage};
 use cluster::event::{NodeEvent, StageWork};
-use cluster::view::HostStage;
+use cluster::view::{HostStage, ProposalView};
 use i18n::Locale;
 use i18n::keys::{self, Key};
 use raft_core::StateType;
@@ -11,6 +11,7 @@ use raft_core::StateType;
 /// Describes a node event. The numbers are [weights](EventDescription::weight).
 pub(super) fn describe(locale: Locale, event: &NodeEvent) -> EventDescription {
     let build = |weight, key: Key, args| EventDescription::new(locale, weight, key, args);
+    let text = |proposal: &ProposalView| shorten(&proposal.to_string());
     match event {
         NodeEvent::Ticked { node } => build(1, keys::EVENT_TICKED, node_args![node]),
         NodeEvent::Raft { node, event: line } => build(5, keys::EVENT_RAFT, node_args![node; line]),
@@ -21,6 +22,15 @@ pub(super) fn describe(locale: Locale, event: &NodeEvent) -> EventDescription {
         NodeEvent::ProposalDropped { node, data } => {
             build(88, keys::EVENT_PROPOSAL_DROPPED, node_args![node; data = shorten(data)])
                 .with_source("8", "Raft::step")
+        }
+        NodeEvent::ProposalBlocked { node, proposal, .. } => {
+            build(86, keys::EVENT_PROPOSAL_BLOCKED, node_args![node; data = text(proposal)])
+        }
+        NodeEvent::ProposalUnblocked { node, proposal } => {
+            build(84, keys::EVENT_PROPOSAL_UNBLOCKED, node_args![node; data = text(proposal)])
+        }
+        NodeEvent::ProposalCancelled { node, proposal } => {
+            build(84, keys::EVENT_PROPOSAL_CANCELLED, node_args![node; data = text(proposal)])
         }
         NodeEvent::RoleChanged { node, term, from, to } => {
             describe_role_change(locale, node, *term, *from, *to)

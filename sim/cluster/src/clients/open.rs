@@ -7,6 +7,8 @@ use std::sync::Arc;
 /// The condition that an open request is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wait {
+    /// The write is blocked, and its node has to pass it to raft.
+    Propc,
     /// The node that received the write has to apply its entry.
     Entry,
     /// Raft has to return the read index. A request of any kind that was sent to a paused node also

@@ -48,7 +48,10 @@ impl Cluster {
             return;
         };
         let (previous_node, wait, text) = (open.view.node, open.wait, open.text());
-        self.touch_host(previous_node, step);
+        let host = self.touch_host(previous_node, step);
+        if wait == Wait::Propc {
+            host.end_request_context(id, &mut step.events);
+        }
         let (reason, timed_out) = match wait {
             Wait::Retry(reason) => (reason, false),
             _ => (RetryReason::TimedOut, true),
@@ -114,8 +117,28 @@ impl Cluster {
             if open.is_some_and(|open| open.view.node == node && open.wait == Wait::ReadState) {
                 self.handle_request(node, id, &request, None, step);
             } else if let put @ HttpRequest::Put(_) = http_request(id, &request) {
-                self.host_mut(node).serve(put, &mut step.events);
+                let host = self.host_mut(node);
+                if let Response::Blocked = host.serve(put, &mut step.events) {
+                    host.end_request_context(id, &mut step.events);
+                }
             }
+        }
+    }
+
+    /// Passes the oldest blocked proposal of a node to raft, and tells its client the result if
+    /// that is still waiting for it.
+    pub(super) fn unblock_proposal(&mut self, node: NodeId, step: &mut Step) {
+        let taken = self.touch_host(node, step).take_proposal(&mut step.events);
+        let Some((id, response)) = taken else {
+            return;
+        };
+        let open = self.clients.get(id);
+        if !open.is_some_and(|open| open.view.node == node && open.wait == Wait::Propc) {
+            return;
+        }
+        match response {
+            Response::Accepted => self.clients.change_wait(id, Wait::Entry),
+            _ => self.retry_or_give_up(id, RetryReason::Dropped, step),
         }
     }
 
@@ -130,19 +153,21 @@ impl Cluster {
         step: &mut Step,
     ) {
         let request = http_request(id, request);
-        let wait = match request {
-            HttpRequest::Put(_) => Wait::Entry,
-            HttpRequest::Get(_) | HttpRequest::ReadIndex(_) => Wait::ReadState,
-        };
+        let is_write = matches!(request, HttpRequest::Put(_));
         let host = self.host_mut(node);
-        match (host.serve(request, &mut step.events), sent_ms) {
-            (Response::Value(value), _) => {
+        let wait = match host.serve(request, &mut step.events) {
+            Response::Value(value) => {
                 let index = host.applied();
-                self.answer_request(id, Reply::Value(value), index, step);
+                return self.answer_request(id, Reply::Value(value), index, step);
             }
-            (Response::Accepted, Some(sent_ms)) => self.clients.set_wait(id, wait, sent_ms),
-            (Response::Accepted, None) => self.clients.change_wait(id, wait),
-            (Response::Dropped, _) => self.retry_or_give_up(id, RetryReason::Dropped, step),
+            Response::Dropped => return self.retry_or_give_up(id, RetryReason::Dropped, step),
+            Response::Blocked => Wait::Propc,
+            Response::Accepted if is_write => Wait::Entry,
+            Response::Accepted => Wait::ReadState,
+        };
+        match sent_ms {
+            Some(sent_ms) => self.clients.set_wait(id, wait, sent_ms),
+            None => self.clients.change_wait(id, wait),
         }
     }
 
@@ -238,7 +263,7 @@ impl Cluster {
                 let value = host.finish_read(open.view.request.key());
                 Some((host.applied(), Reply::Value(value)))
             }
-            Wait::Applied(_) | Wait::ReadState => None,
+            Wait::Propc | Wait::Applied(_) | Wait::ReadState => None,
         };
         if let Some((index, reply)) = answer {
             self.answer_request(id, reply, index, step);

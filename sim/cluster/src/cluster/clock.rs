@@ -13,6 +13,7 @@ const END_OF_TIME_MS: u64 = 1 << 48;
 /// A piece of scheduled work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Due {
+    BlockedProposal(NodeId),
     Stage(NodeId, Actor),
     Arrival(MessageId),
     Tick(NodeId),
@@ -31,6 +32,11 @@ impl Cluster {
                 first = Some((at_ms, due));
             }
         };
+        if self.config.clock
+            && let Some(host) = self.hosts.iter().find(|host| host.can_take_proposal())
+        {
+            offer(self.now_ms, Due::BlockedProposal(host.id()));
+        }
         for host in &self.hosts {
             if let Some((at_ms, actor)) = host.stage_due() {
                 offer(at_ms, Due::Stage(host.id(), actor));
@@ -81,6 +87,7 @@ impl Cluster {
         );
         self.now_ms = at_ms;
         match due {
+            Due::BlockedProposal(node) => self.unblock_proposal(node, step),
             Due::Stage(node, actor) => self.run_stage(node, actor, step),
             Due::Arrival(message) => self.deliver(message, step),
             Due::Client(request) => self.on_client_timer(request, step),

@@ -2,6 +2,7 @@
 use super::Cluster;
 use crate::host::Host;
 use crate::input::RequestId;
+use crate::view::ProposalView;
 use raft_core::{Entry, Index, MessageType, NodeId};
 
 impl Cluster {
@@ -22,6 +23,13 @@ impl Cluster {
         let messages = self.network.messages().chain(on_hosts);
         let proposals = messages.filter(|it| it.msg_type == MessageType::MsgProp);
         proposals.flat_map(|message| message.entries.iter())
+    }
+
+    /// Iterates over the proposals that wait for a node's `propc`, oldest first. No other iterator
+    /// includes them.
+    pub fn blocked_proposals(&self, node: NodeId) -> impl Iterator<Item = &ProposalView> {
+        let host = self.existing_host(node).ok();
+        host.into_iter().flat_map(Host::blocked_proposals)
     }
 
     /// Returns the fsynced entry at `index`, which a crash would bring back to the node's log.

@@ -14,6 +14,7 @@ impl Cluster {
             NodeInput::Tick | NodeInput::Campaign | NodeInput::ForgetLeader | NodeInput::Pause => {
                 self.active_host(node).map(drop)
             }
+            NodeInput::Stage if self.existing_host(node)?.can_take_proposal() => Ok(()),
             NodeInput::Stage => self.check_stage(node, self.active_host(node)?.next_actor()),
             NodeInput::ThreadStage { thread } => self.check_stage(node, Actor::Thread(*thread)),
             NodeInput::Propose { data } => {
@@ -50,6 +51,7 @@ impl Cluster {
         let (host, events) = (self.touch_host(node, step), &mut step.events);
         match input {
             NodeInput::Tick => host.tick(now_ms, events),
+            NodeInput::Stage if host.can_take_proposal() => self.unblock_proposal(node, step),
             NodeInput::Stage => {
                 let actor = host.next_actor();
                 self.run_stage(node, actor, step);

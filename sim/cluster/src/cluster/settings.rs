@@ -31,6 +31,9 @@ impl Cluster {
             Setting::Fsync { node, .. } | Setting::Tick { node, .. } => {
                 node.map_or(Ok(()), |node| self.existing_host(node).map(drop))?;
             }
+            Setting::Rule { rule, .. } => {
+                (self.config.check_rule(*rule)).map_err(InputError::BadSetting)?;
+            }
             _ => {}
         }
         let config = self.config.with_setting(setting);
@@ -59,8 +62,9 @@ impl Cluster {
     /// changed.
     pub(super) fn enable_async_writes(&mut self, group_commit: bool, step: &mut Step) {
         let setting = Setting::AsyncWrites(true);
-        let changed = self.set_everywhere(&setting) || self.config.group_commit != group_commit;
-        self.config.group_commit = group_commit;
+        let had_group_commit = self.config.has_group_commit();
+        let changed = self.set_everywhere(&setting) || had_group_commit != group_commit;
+        self.config.group_commit = Some(group_commit);
         for host in &mut self.hosts {
             host.set_group_commit(group_commit);
         }

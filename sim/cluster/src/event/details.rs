@@ -71,11 +71,26 @@ texts! {
 }
 
 texts! {
+    /// The reason why a proposal has to wait for `propc`.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+    #[serde(rename_all = "kebab-case")]
+    pub enum BlockReason {
+        /// The channel is nil because the node knows no leader.
+        NoLeader => "no leader";
+        /// The channel is nil because the node has applied its own removal, and has seen no other
+        /// leader since.
+        Removed => "removed";
+        /// Earlier proposals are still waiting.
+        EarlierProposals => "earlier proposals";
+    }
+}
+
+texts! {
     /// The reason why a client retries a request.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
     #[serde(rename_all = "kebab-case")]
     pub enum RetryReason {
-        /// Raft dropped the request, for example because the node knew no leader.
+        /// Raft dropped the request, for example during a leadership transfer.
         Dropped => "dropped";
         /// No reply arrived within the client's timeout.
         TimedOut => "timed out";

@@ -138,7 +138,7 @@ texts! {
         } =>
             "n{node} is asked to propose the membership change \"{}\"",
             conf_changes_to_string(&change.changes);
-        /// A node dropped a proposed membership change, for example because it knew no leader.
+        /// A node dropped a proposed membership change, for example during a leadership transfer.
         ConfChangeDropped {
             /// The node that received the proposal.
             node: NodeId,

@@ -29,12 +29,11 @@ texts! {
             reason: LossReason,
         } =>
             "lost ({reason}): {}", message_text(message);
-        /// A message was queued because its receiver is paused.
+        /// A message was queued because its receiver is paused, or as a blocked proposal.
         Queued {
             /// The queued message.
             message: MessageView,
-        } =>
-            "queued at paused n{}: {}", message.to, message_text(message);
+        } => "queued at n{}: {}", message.to, message_text(message);
         /// A message was stopped in flight, to be released later.
         Held {
             /// The held message.

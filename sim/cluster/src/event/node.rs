@@ -1,7 +1,7 @@
 //! Events about the actions of a node's Raft instance and the stages of its Ready loop.
-use super::StageWork;
 use super::log::format_range;
-use crate::view::HostStage;
+use super::{BlockReason, StageWork};
+use crate::view::{HostStage, ProposalView};
 use raft_core::{NodeId, RaftEvent, StateType, Term, texts};
 use serde::Serialize;
 use std::sync::Arc;
@@ -32,13 +32,39 @@ texts! {
             /// The proposed command.
             data: Arc<str>,
         } => "n{node} is asked to propose {data:?}";
-        /// A node dropped a proposal, for example because it knew no leader.
+        /// A node dropped a proposal, for example during a leadership transfer.
         ProposalDropped {
             /// The node that received the proposal.
             node: NodeId,
             /// The dropped command.
             data: Arc<str>,
         } => "n{node} drops the proposal {data:?}";
+        /// A proposal has to wait for the channel `propc`. Raft has not seen it yet.
+        ProposalBlocked {
+            /// The node at which the proposal waits.
+            node: NodeId,
+            /// The command or the membership change.
+            #[serde(rename = "data", serialize_with = "crate::serialize::text")]
+            proposal: ProposalView,
+            /// The reason why it waits.
+            reason: BlockReason,
+        } => "n{node} blocks the proposal {:?} ({reason})", proposal.to_string();
+        /// The oldest blocked proposal of a node was passed to raft. Its usual events follow.
+        ProposalUnblocked {
+            /// The node at which the proposal waited.
+            node: NodeId,
+            /// The command or the membership change.
+            #[serde(rename = "data", serialize_with = "crate::serialize::text")]
+            proposal: ProposalView,
+        } => "n{node} unblocks the proposal {:?}", proposal.to_string();
+        /// etcd's server gave up on a blocked proposal, because its client had stopped waiting.
+        ProposalCancelled {
+            /// The node at which the proposal waited.
+            node: NodeId,
+            /// The command.
+            #[serde(rename = "data", serialize_with = "crate::serialize::text")]
+            proposal: ProposalView,
+        } => "n{node} cancels the proposal {:?}", proposal.to_string();
         /// A node changed its role, or a candidate started another election.
         RoleChanged {
             /// The node whose role changed.

@@ -11,7 +11,7 @@ use raft_core::{ConfChangeV2, Message, MessageType, NONE, NodeId, ReadOnlyOption
 impl Host {
     /// Runs a case of `node.run` and emits the resulting events. Does nothing if the process is
     /// down or has panicked.
-    fn run_node(&mut self, case: Case, events: &mut Vec<Event>) -> Answer {
+    pub(super) fn run_node(&mut self, case: Case, events: &mut Vec<Event>) -> Answer {
         let Some(mut rc) = self.raft_node(events) else {
             return Answer::None;
         };
@@ -49,6 +49,15 @@ impl Host {
     }
 
     pub(crate) fn propose_change(&mut self, change: &ConfChangeV2, events: &mut Vec<Event>) {
+        if self.blocks_proposal() {
+            self.block_change(change, events);
+        } else {
+            self.step_change(change, events);
+        }
+    }
+
+    /// Passes a membership change from `propc` to raft.
+    pub(super) fn step_change(&mut self, change: &ConfChangeV2, events: &mut Vec<Event>) {
         let (node, position, change) = (self.id, events.len(), change.clone());
         let proposal = Msg::PropConfChange(Box::new(change.clone()));
         let event = if self.run_node(Propc(proposal), events).is_ok() {
@@ -175,6 +184,7 @@ impl Host {
             raft.set_max_inflight_msgs(config.raft.max_inflight_msgs);
             raft.set_max_size_per_msg(config.raft.max_size_per_msg);
             raft.set_rules(config.raft.rules);
+            config.set_fixes(raft);
         }
         changed
     }

@@ -7,7 +7,7 @@ use crate::input::{MessageId, Request, RequestId};
 use crate::view::{EntryView, HostStage, MessageView};
 use crate::wal::SurvivingTail;
 use imbl::Vector;
-use raft_core::{EntryId, Index, Message};
+use raft_core::{EntryId, Index, Message, MessageType};
 use std::sync::Arc;
 
 /// The number of messages that a paused process can queue, roughly the size of etcd's stream
@@ -38,13 +38,14 @@ impl Host {
     }
 
     /// Crashes the process, if it is running. The disk keeps the fsynced records and, if torn tails
-    /// are enabled, a random prefix of the others. Queued messages, reports and requests are lost,
-    /// and a pause or an armed crash is cleared.
+    /// are enabled, a random prefix of the others. Queued messages, reports, requests and
+    /// proposals are lost, and a pause or an armed crash is cleared.
     pub(crate) fn crash(&mut self, events: &mut Vec<Event>) {
         let Some(process) = &self.process else {
             return;
         };
         let outbox_lost = process.outbox().count();
+        let forwarded = Vec::from_iter(process.propc.forwarded_messages().cloned());
         let raft = process.raw.raft();
         let was = StateAtCrash {
             role: raft.state(),
@@ -55,6 +56,7 @@ impl Host {
         let restored = raft.log().unstable().snapshot().map(|it| it.metadata.index);
         self.config_at_crash = Some(Arc::new(raft.trk().conf_state()));
         self.applied_before_crash = self.applied_before_crash.max(process.kv.applied());
+        self.blocked_before_crash = process.propc.blocked_count;
         let unsynced = self.unsynced_entries();
         let tail = self.random_surviving_tail();
         self.wal.crash(tail);
@@ -81,7 +83,8 @@ impl Host {
             _ => None,
         };
         events.extend(self.truncation_event(removed, TruncateReason::Crash));
-        for (_, message) in self.take_inbox() {
+        let queued = self.take_inbox().into_iter().map(|(_, message)| message);
+        for message in forwarded.into_iter().chain(queued) {
             let reason = LossReason::Down;
             events.push(Event::Network(NetworkEvent::Lost { message, reason }));
         }
@@ -179,9 +182,11 @@ impl Host {
     }
 
     /// Passes an arriving message to raft. A paused process queues the message, or loses it if the
-    /// inbox is full.
+    /// inbox is full. A forwarded proposal can also have to wait for `propc`.
     pub(crate) fn receive(&mut self, raw: Message, message: MessageView, events: &mut Vec<Event>) {
-        if !self.paused {
+        if !self.paused && raw.msg_type == MessageType::MsgProp && self.blocks_proposal() {
+            self.block_forwarded(raw, message, events);
+        } else if !self.paused {
             let id = message.id;
             events.push(Event::Network(NetworkEvent::Delivered { message }));
             self.step_delivered(raw, id, events);
@@ -207,7 +212,7 @@ impl Host {
     /// Replaces the disk of a crashed host with an empty one.
     pub(crate) fn lose_disk(&mut self, events: &mut Vec<Event>) {
         let lost = self.entry_views(1..=Index::MAX);
-        self.wal = Default::default();
+        (self.wal, self.has_wal) = (Default::default(), false);
         self.snapshots = Default::default();
         self.first_revived = None;
         let node = self.id;

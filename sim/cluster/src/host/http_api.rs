@@ -1,7 +1,7 @@
 //! Serves clients, as raftexample's httpapi.go and kvstore.go do.
 use super::Host;
 use super::node::Case::Recvc;
-use super::node::{Data, Msg};
+use super::node::{Answer, Data, Msg};
 use super::raft_node::RaftNode;
 use crate::event::{Event, NodeEvent};
 use crate::kv::{Command, Tag};
@@ -20,6 +20,7 @@ pub(crate) enum HttpRequest {
 }
 
 /// A change to the state machine.
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Write {
     /// A proposal such as `x=1`, for which nobody waits.
     Plain(Arc<str>),
@@ -31,13 +32,15 @@ pub(crate) enum Write {
 pub(crate) enum Response {
     /// Raft has the request. A client gets its reply once the node has applied enough entries.
     Accepted,
+    /// The write waits for `propc`.
+    Blocked,
     Dropped,
     /// The value that a local read found.
     Value(Option<Arc<str>>),
 }
 
 impl Write {
-    fn encode(&self) -> Data {
+    pub(super) fn encode(&self) -> Data {
         Data(match self {
             Self::Plain(text) => Payload::from(&**text),
             Self::Tagged(command, tag) => command.encode(*tag).into(),
@@ -85,13 +88,17 @@ impl RaftNode<'_> {
     fn propose_write(&mut self, write: &Write) -> Response {
         let data = write.encode();
         let result = self.node.propose(data);
-        self.report_proposal(write, result.is_ok());
-        Response::of(result.is_ok())
+        self.report_proposal(write, &result);
+        Response::of(&result)
     }
 
-    fn report_proposal(&mut self, write: &Write, is_accepted: bool) {
+    /// Emits the events of a write that raft has received, or queues one that is blocked.
+    pub(super) fn report_proposal(&mut self, write: &Write, result: &Answer) {
+        if let Answer::Blocked = result {
+            return self.block_write(write);
+        }
         let (node, data) = (self.id, write.text());
-        self.events.push(Event::Node(if is_accepted {
+        self.events.push(Event::Node(if result.is_ok() {
             NodeEvent::Proposed { node, data }
         } else {
             NodeEvent::ProposalDropped { node, data }
@@ -116,11 +123,11 @@ impl RaftNode<'_> {
 }
 
 impl Response {
-    fn of(is_accepted: bool) -> Self {
-        if is_accepted {
-            Self::Accepted
-        } else {
-            Self::Dropped
+    pub(super) fn of(result: &Answer) -> Self {
+        match result {
+            Answer::Blocked => Self::Blocked,
+            _ if result.is_ok() => Self::Accepted,
+            _ => Self::Dropped,
         }
     }
 }

@@ -2,7 +2,8 @@
 //!
 //! In etcd, the goroutine `node.run` owns raft's state, and other goroutines reach it over
 //! channels. A step of the simulator cannot block, so an operation on a channel is a call of
-//! [`Node::run`] with that case of its `select`.
+//! [`Node::run`] with that case of its `select`. Only a proposal can have to wait; see [`propc`].
+use super::propc;
 use crate::storage::HostStorage;
 use Case::{Advancec, Confc, Propc, Readyc, Recvc, Tickc};
 use raft_core::{
@@ -13,6 +14,7 @@ use raft_core::{
 /// A raft node with the interface of etcd's `Node`.
 pub(super) struct Node<'a> {
     pub(super) raw: &'a mut RawNode<HostStorage>,
+    pub(super) propc: &'a mut propc::Propc,
     /// Whether the channel is armed. In Go, a channel that is not armed is nil.
     pub(super) advancec: &'a mut bool,
     pub(super) async_writes: bool,
@@ -51,6 +53,8 @@ pub(super) struct HandledReady(pub(super) Box<Ready>);
 /// The value that `node.run` passes back.
 pub(super) enum Answer {
     None,
+    /// `node.run` has not received the proposal, so its sender waits.
+    Blocked,
     Stepped(Result<(), Error>),
     ConfState(Result<ConfState, ConfChangeError>),
     Ready(Box<Ready>),
@@ -107,10 +111,14 @@ impl Node<'_> {
     }
 
     #[cfg_attr(feature = "calls", traced(etcd = stepWithWaitOption))]
-    fn step_with_wait_option(&mut self, m: Msg, wait: bool) -> Answer {
+    pub(super) fn step_with_wait_option(&mut self, m: Msg, wait: bool) -> Answer {
         if m.msg_type() != MessageType::MsgProp {
             self.run(Recvc(m));
             return Answer::None;
+        }
+        // propc is nil, or earlier senders are waiting.
+        if self.propc.blocks() {
+            return Answer::Blocked;
         }
         let result = self.run(Propc(m));
         if !wait {

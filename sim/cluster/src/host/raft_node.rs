@@ -46,6 +46,7 @@ impl Host {
             config: &self.config,
             node: Node {
                 raw: &mut process.raw,
+                propc: &mut process.propc,
                 advancec: &mut process.advancec,
                 async_writes: process.async_writes,
             },
@@ -75,11 +76,12 @@ impl RaftNode<'_> {
         self.panic.is_some()
     }
 
-    /// Emits the events of the last call to raft, and keeps raft's first panic. See
-    /// [`Observer::observe`].
+    /// Emits the events of the last call to raft, keeps raft's first panic, and updates `propc`.
+    /// See [`Observer::observe`].
     pub(super) fn observe(&mut self, heartbeat_from: Option<NodeId>) {
         let raw = &mut *self.node.raw;
         let durability = |entry: &Entry| self.wal.durability(entry.index, entry.term);
+        self.node.propc.follow(raw.raft());
         let raft_events = raw.take_events();
         if let Some(message) = raft_events.iter().find_map(RaftEvent::panic) {
             self.panic.get_or_insert(message.into());

@@ -1,4 +1,5 @@
 //! Starts a process from the contents of the disk, as raftexample's `startRaft` does.
+use super::propc::Propc;
 use super::{Host, LeaderMemory, Membership, Process, restore_kv};
 use crate::kv::Kv;
 use crate::observe::Observer;
@@ -19,16 +20,17 @@ impl Host {
             Observer::new(&raw)
         };
         raw.raft_mut().set_appends_no_op(self.config.appends_no_op);
-        raw.raft_mut()
-            .set_read_fixes(self.config.version.has_read_fixes());
+        self.config.set_fixes(raw.raft_mut());
         let raft_events = raw.take_events();
+        self.has_wal = true;
         self.process = Some(Process {
             observer,
+            propc: Propc::new(raw.raft(), self.config.version, self.blocked_before_crash),
             membership: Membership(raw.storage().snapshot.metadata.conf_state.clone()),
             raw,
             kv,
             async_writes: self.config.raft.async_storage_writes,
-            group_commit: self.config.group_commit,
+            group_commit: self.config.group_commit && self.config.raft.async_storage_writes,
             advancec: false,
             transfer_term: 0,
             jobs: Default::default(),
@@ -53,10 +55,13 @@ impl Host {
         (node, kv)
     }
 
-    /// Returns whether the host is an initial member that bootstraps and has persisted nothing.
+    /// Returns whether the host is an initial member that bootstraps and has no WAL yet. Both real
+    /// hosts create the WAL before they start raft.
     pub(super) fn must_bootstrap(&self) -> bool {
         let is_founder = self.config.members.voters.contains(&self.id);
-        self.config.bootstrap && is_founder && self.wal.is_empty()
+        let is_new = !self.has_wal
+            || (self.config.version.bootstraps_from_empty_wal() && self.wal.is_empty());
+        self.config.bootstrap && is_founder && is_new
     }
 
     /// Rebuilds raft's storage from the newest snapshot and the WAL records after it.

@@ -149,6 +149,7 @@ impl ToValue for Answer {
     fn to_value(&self) -> Value {
         match self {
             Self::None => ().to_value(),
+            Self::Blocked => name("Blocked"),
             Self::Stepped(Ok(())) => name("Ok"),
             Self::Stepped(Err(error)) => error.to_value(),
             Self::ConfState(Ok(state)) => membership(state),
@@ -184,6 +185,7 @@ impl ToValue for Response {
     fn to_value(&self) -> Value {
         match self {
             Self::Accepted => name("Accepted"),
+            Self::Blocked => name("Blocked"),
             Self::Dropped => name("Dropped"),
             Self::Value(value) => value.to_value(),
         }

@@ -127,6 +127,8 @@ impl Host {
             threads: self.thread_views(detail),
             outbox: Vec::new(),
             inbox: Vec::new(),
+            nil_propc: process.and_then(|process| process.propc.nil_reason()),
+            blocked_proposals: process.map_or(0, |process| process.propc.len()),
             wal_last: self.wal.last_index(),
             wal_synced: self.wal.synced_log().last(),
             synced_hard_state: (hard_state.term, hard_state.vote, hard_state.commit),

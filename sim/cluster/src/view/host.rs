@@ -1,6 +1,8 @@
 //! Views of a host's stages, storage threads and disk.
 use super::MessageView;
-use raft_core::{Index, NodeId, Term};
+use crate::event::BlockReason;
+use crate::observe::payload_text;
+use raft_core::{Entry, Index, NodeId, Term, conf_changes_to_string};
 use serde::Serialize;
 use std::fmt;
 use std::sync::Arc;
@@ -182,6 +184,28 @@ pub struct SnapshotView {
     pub counts: bool,
 }
 
+/// A proposal that waits for `propc`.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ProposalView {
+    /// Counts the proposals that have waited at its node, from 1.
+    pub number: u64,
+    /// The proposed entry, which has no index and no term yet.
+    pub entry: Entry,
+    /// Whether it is a write that was made at this node, and not a membership change or a
+    /// forwarded proposal.
+    pub is_own_write: bool,
+}
+
+/// Formats the command, or a membership change in the notation of etcd's tests.
+impl fmt::Display for ProposalView {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.entry.conf_change() {
+            Ok(Some(change)) => f.write_str(&conf_changes_to_string(&change.changes)),
+            _ => f.write_str(&payload_text(&self.entry.data)),
+        }
+    }
+}
+
 /// The state of a host: its current Ready, its queues and its disk.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct HostView {
@@ -195,6 +219,10 @@ pub struct HostView {
     pub outbox: Vec<MessageView>,
     /// Messages that arrived while the process was paused, in order.
     pub inbox: Vec<MessageView>,
+    /// Why `node.run` has set `propc` to nil, if it has.
+    pub nil_propc: Option<BlockReason>,
+    /// The number of proposals that wait for `propc`.
+    pub blocked_proposals: usize,
     /// The last index in the WAL, whether fsynced or not.
     pub wal_last: Index,
     /// The last fsynced index in the WAL.

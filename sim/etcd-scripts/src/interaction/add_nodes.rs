@@ -70,6 +70,9 @@ fn start_node(env: &Env, config: Config, storage: HistoryStorage) -> Result<Node
         .map_err(|error| env.fatal_error(format!("node {} cannot start: {error}", config.id)))?;
     // The scripts record the output of cdfbeed.
     raw.raft_mut().set_read_fixes(false);
+    for fix in raft_core::Fix::ALL {
+        raw.raft_mut().set_fix(*fix, false);
+    }
     if config.max_size_per_msg == 0 && config.max_committed_size_per_ready == 0 {
         raw.raft_mut().stop_applying();
     }

@@ -1,7 +1,7 @@
 //! Commands for the cluster and its settings.
 use super::{MESSAGES, UNCHANGED, named, required, single_input, spec};
 use crate::OpenOptions;
-use crate::command::{Args, Command, Setup};
+use crate::command::{Args, ClientSetting, Command, Setup};
 use crate::lex::ParseResult;
 use crate::spec::{ArgSpec, ArgType, CommandSpec};
 use cluster::input::{Input, LinkSettings, Setting};
@@ -31,7 +31,7 @@ const LEASE_READS: ArgSpec = named("lease-reads", ArgType::Bool, "false")
     .describe("lets a leader serve reads without contacting a quorum; requires `checkquorum`");
 const ASYNC_WRITES: ArgSpec = named("async-writes", ArgType::Bool, "false")
     .describe("writes to disk and applies entries on separate threads (`AsyncStorageWrites`)");
-const GROUP_COMMIT: ArgSpec = named("group-commit", ArgType::Bool, "false").describe(
+const GROUP_COMMIT: ArgSpec = named("group-commit", ArgType::Bool, "true").describe(
     "with `async-writes`, makes the append thread persist all waiting writes with one fsync. In \
      `set`, it needs `async-writes=true` in the same command",
 );
@@ -156,8 +156,8 @@ const SET: &[ArgSpec] = &[
     INFLIGHT.with_default(UNCHANGED),
     MAX_SIZE.with_default(UNCHANGED),
     SNAPSHOTS.with_default(UNCHANGED),
-    CLIENT_TIMEOUT.with_default("2s, if `client-retries` is set"),
-    CLIENT_RETRIES.with_default("0, if `client-timeout` is set"),
+    CLIENT_TIMEOUT.with_default(UNCHANGED),
+    CLIENT_RETRIES.with_default(UNCHANGED),
     FSYNC.with_default(UNCHANGED),
     TICK.with_default(UNCHANGED),
     SUPERVISOR.with_default(UNCHANGED),
@@ -206,7 +206,8 @@ pub(crate) fn compile_setup(args: &Args<'_>, options: &OpenOptions) -> ParseResu
     // A node that does not exist yet gets the setting when it is added.
     config.pre_vote_nodes = args.nodes("prevote-nodes");
     config.disable_no_op = args.boolean("no-op") == Some(false);
-    config.group_commit = args.boolean("group-commit") == Some(true);
+    let default = config.has_group_commit();
+    config.group_commit = args.boolean("group-commit").filter(|on| *on != default);
     config.bootstrap = args.boolean("bootstrap") == Some(true);
     if config.bootstrap && !config.learners.is_empty() {
         return Err(args.invalid("learners", "no learners with bootstrap=true"));
@@ -221,8 +222,7 @@ pub(crate) fn compile_setup(args: &Args<'_>, options: &OpenOptions) -> ParseResu
 }
 
 /// Sets the voters and learners, and returns the number of nodes that are not members. If the node
-/// count is less than the number of members, adds a warning and makes the nodes 1 to that count the
-/// voters.
+/// count is less than the number of members, the nodes 1 to that count are the voters.
 fn set_members(
     config: &mut ClusterConfig,
     args: &Args<'_>,
@@ -249,7 +249,12 @@ fn set_members(
         // Older scripts used `nodes` for the number of voters, regardless of other members.
         Some(nodes) if nodes < members => {
             let expected = format!("nodes={members} or more, because {members} members are listed");
-            args.scope.warn(args.invalid("nodes", expected));
+            let error = args.invalid("nodes", expected);
+            if config.voters == first_node_ids(nodes) {
+                args.scope.warn(error);
+            } else {
+                args.scope.object(error);
+            }
             config.voters = first_node_ids(nodes);
             Ok(0)
         }
@@ -275,6 +280,9 @@ pub(crate) fn check_config(args: &Args<'_>, config: &ClusterConfig) -> ParseResu
             &["voters", "learners"],
             "`voters` and `learners` that together list the nodes 1 to N without gaps",
         ),
+        ClusterError::LaterRule { .. } => {
+            fail_at_first_given(args, &["rules-off"], "a rule that this simulator version has")
+        }
         ClusterError::NoVoter => fail_at_first_given(args, &["learners"], "at least one voter"),
         ClusterError::Number { name, allowed, .. } => {
             let argument = match name {
@@ -327,7 +335,8 @@ pub(super) fn saturating_u32(number: u64) -> u32 {
     u32::try_from(number).unwrap_or(u32::MAX)
 }
 
-/// Returns the client timeout and retry setting if at least one of the two is given.
+/// Returns the client timeout and retry setting if at least one of the two is given. The other has
+/// its default.
 fn client_setting(args: &Args<'_>) -> Option<Setting> {
     let timeout_ms = args.number("client-timeout");
     let retries = args.number("client-retries").map(saturating_u32);
@@ -352,8 +361,7 @@ pub(super) fn link_setting(args: &Args<'_>) -> Option<Setting> {
     (settings != LinkSettings::default()).then_some(Setting::Link { link, settings })
 }
 
-/// Compiles `set` into one input per setting. Warns if `node=` is combined with a setting that
-/// always applies to all nodes.
+/// Compiles `set` into one input per setting.
 fn compile_set(args: &Args<'_>) -> ParseResult<Command> {
     let node = args.number("node");
     let (fsync, tick) = (args.number_pair("fsync"), args.number("tick"));
@@ -369,7 +377,7 @@ fn compile_set(args: &Args<'_>) -> ParseResult<Command> {
     }
     if let Some(other) = others.find(|name| node.is_some() && args.has(name)) {
         let expected = "only fsync= or tick= with node= (other settings apply to all nodes)";
-        args.scope.warn(args.invalid(other, expected));
+        args.scope.object(args.invalid(other, expected));
     }
     let probe = args.keyword("probe").and_then(|word| word.parse().ok());
     let inflight = args.number("inflight").map(saturating_usize);
@@ -394,10 +402,11 @@ fn compile_set(args: &Args<'_>) -> ParseResult<Command> {
         let missing = || args.incomplete("async-writes=true with group-commit=");
         *enables.ok_or_else(missing)? = Input::AsyncWrites { group_commit };
     }
-    if inputs.is_empty() {
-        Err(args.incomplete(Expected::Setting))
-    } else {
-        Ok(Command::Inputs { inputs, times: 1 })
+    match (args.has("client-timeout"), args.has("client-retries")) {
+        _ if inputs.is_empty() => Err(args.incomplete(Expected::Setting)),
+        (true, false) => Ok(Command::SetKeeping { inputs, kept: ClientSetting::Retries }),
+        (false, true) => Ok(Command::SetKeeping { inputs, kept: ClientSetting::Timeout }),
+        _ => Ok(Command::Inputs { inputs, times: 1 }),
     }
 }
 

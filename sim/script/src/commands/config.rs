@@ -168,8 +168,8 @@ pub(crate) fn format_cluster(config: &ClusterConfig) -> String {
     if config.host == HostKind::EtcdServer {
         text.push_str(" host=etcdserver");
     }
-    if config.group_commit {
-        text.push_str(" group-commit=true");
+    if config.has_group_commit() != config.version.has_default_group_commit() {
+        text.push_str(&format!(" group-commit={}", config.has_group_commit()));
     }
     text.push_str(&crate::version::argument(config.version));
     for disk in &config.disks {

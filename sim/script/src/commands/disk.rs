@@ -17,7 +17,6 @@ const MAX_SNAPSHOT: Index = 1 << 62;
 /// The number of keys that default commands use, `a` to `z`.
 const LETTERS: Term = 26;
 
-/// Released scripts rely on the empty disk, so this is only a warning.
 const EXPECTED_MEMBER: &str = "a voter or learner, because any other node starts with an empty \
     disk (to load this disk, move `voters=` and `learners=` from `cluster` to a `disk` line for \
     every node)";
@@ -111,7 +110,7 @@ pub(crate) fn add_disk(args: &Args<'_>, config: &mut ClusterConfig) -> ParseResu
     };
     disk.check().map_err(|(name, expected)| args.invalid(name, expected))?;
     if !config.voters.contains(&disk.node) && !config.learners.contains(&disk.node) {
-        args.scope.warn(args.invalid("node", EXPECTED_MEMBER));
+        args.scope.object(args.invalid("node", EXPECTED_MEMBER));
     }
     config.disks.push(disk);
     Ok(())

@@ -127,7 +127,8 @@ const ITERATION_PLACEHOLDER: &str = "{n}";
 fn compile_iteration(args: &Args<'_>, template: &str, n: u64) -> ParseResult<Command> {
     let n = n.to_string();
     let text = template.replace(ITERATION_PLACEHOLDER, &n);
-    let scope = Scope::new(args.scope.nodes);
+    let reads_typed_values = args.scope.reads_typed_values;
+    let scope = Scope { reads_typed_values, ..Scope::new(args.scope.nodes) };
     let command = Statement::parse(&mut TokenStream::new(&text), &scope).and_then(|statement| {
         let name = statement.spec.name;
         if NOT_REPEATABLE.contains(&name) {
@@ -139,6 +140,10 @@ fn compile_iteration(args: &Args<'_>, template: &str, n: u64) -> ParseResult<Com
             crate::command::compile(&statement, &scope)
         }
     });
+    if let Some(objection) = scope.objection.take() {
+        let offset = template_offset(template, &n, objection.offset);
+        args.scope.object(SyntaxError { offset, ..objection });
+    }
     for mark in scope.marks.take() {
         let offset = template_offset(template, &n, mark.offset);
         args.scope.record_mark_use(offset, &mark.name, mark.requirement);

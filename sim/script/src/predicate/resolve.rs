@@ -215,11 +215,23 @@ fn find_function(offset: usize, name: &str) -> ParseResult<&'static Function> {
     // Names can contain `-`, so `now-1s` is parsed as one name.
     let after_minus = |known: &&str| name.strip_prefix(known)?.strip_prefix('-')?.chars().next();
     let mut after_minus = names.iter().filter_map(after_minus);
-    Err(if after_minus.any(|c| c.is_ascii_digit()) {
-        SyntaxError::new(offset, "spaces around `-`")
-    } else {
-        SyntaxError::new(offset, Expected::ConditionWithFunction).suggest(name, &names)
-    })
+    if after_minus.any(|c| c.is_ascii_digit()) {
+        return Err(SyntaxError::new(offset, "spaces around `-`"));
+    }
+    let error = SyntaxError::new(offset, Expected::ConditionWithFunction).suggest(name, &names);
+    let similar = meaning_of_guess(name).map(str::to_owned).or(error.similar);
+    Err(SyntaxError { similar, ..error })
+}
+
+/// Returns what does the work of a common guess at the name of a function.
+fn meaning_of_guess(name: &str) -> Option<&'static str> {
+    match name {
+        "commit" => Some("committed"),
+        "match" => Some("progress(1,2).match"),
+        "next" => Some("progress(1,2).next"),
+        "not" => Some("!"),
+        _ => None,
+    }
 }
 
 /// Resolves a function call with its arguments and field, and records any mark that it uses.

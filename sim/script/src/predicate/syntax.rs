@@ -105,10 +105,24 @@ fn parse_chain(
         lex::skip_whitespace(input);
         parts.push(part(input)?);
     }
+    reject_word_operator(input)?;
     match parts.len() {
         1 => Ok(parts.remove(0)),
         _ => Ok(combine(parts).located_at(offset)),
     }
+}
+
+/// Fails if `and` or `or` comes next, which would otherwise be read as another argument.
+fn reject_word_operator(input: &TokenStream<'_>) -> ParseResult<()> {
+    let mut ahead = *input;
+    lex::skip_whitespace(&mut ahead);
+    let error = SyntaxError::here(&ahead, "an operator");
+    let symbol = match lex::name(&mut ahead) {
+        Some("and") => "&&",
+        Some("or") => "||",
+        _ => return Ok(()),
+    };
+    Err(SyntaxError { similar: Some(symbol.to_owned()), ..error })
 }
 
 /// Consumes whitespace and `symbol` if they come next. Otherwise consumes nothing.

@@ -81,7 +81,8 @@ fn put_and_propose_accept_the_same_quotes() {
             assert_eq!(format(&script(written)), Ok(script(formatted)));
         }
     }
-    let released = format(concat!("cluster\n", r#"propose 1 x="a""#)).expect("it is valid");
+    let released =
+        format(concat!("cluster simulator=4\n", r#"propose 1 x="a""#)).expect("it is valid");
     assert!(released.contains(r#""x=\"a\"""#), "{released}");
 }
 

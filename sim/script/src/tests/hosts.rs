@@ -20,9 +20,18 @@ fn each_start_is_a_step_and_a_saved_run_has_no_more_of_them() {
 }
 
 #[test]
-fn a_restart_bootstraps_again_only_if_nothing_was_persisted() {
+fn a_restart_bootstraps_again_only_without_a_wal() {
     open_ok(
         "cluster bootstrap=true clock=off
+        crash 1\nrestart 1\nexpect last(1) == 0 && count(voters(1)) == 0
+        crash 1\nlose-disk 1\nrestart 1\nexpect committed(1) == 3 && stored(1) == 0",
+    );
+}
+
+#[test]
+fn in_version_4_a_restart_bootstraps_again_if_nothing_was_persisted() {
+    open_ok(
+        "cluster bootstrap=true clock=off simulator=4
         crash 1\nexpect last(1) == 0\nrestart 1\nexpect committed(1) == 3 && stored(1) == 0
         stabilize\ncrash 1\nrestart 1\nexpect last(1) == 3 && stored(1) == 3",
     );

@@ -122,8 +122,9 @@ fn any_config(seed: u64) -> ClusterConfig {
         (from, from + number(default.1 - default.0, 5_000))
     };
     let (delay_ms, fsync_ms) = (range(default.delay_ms), range(default.fsync_ms));
+    let version = cluster::SimulatorVersion::from_number(1 + number(4, 5)).unwrap();
     let mut rules = Rules::default();
-    for rule in Rule::ALL {
+    for rule in Rule::ALL.into_iter().filter(|rule| rule.exists_in(version)) {
         rules.set(rule, number(1, 2) == 1);
     }
     ClusterConfig {
@@ -162,10 +163,10 @@ fn any_config(seed: u64) -> ClusterConfig {
         rules,
         clock: number(1, 2) == 1,
         disks: Vec::new(),
-        version: cluster::SimulatorVersion::from_number(1 + number(4, 5)).unwrap(),
+        version,
         pre_vote_nodes: (1..=number(0, 3)).collect(),
         disable_no_op: number(0, 2) == 1,
-        group_commit: number(0, 2) == 1,
+        group_commit: (number(0, 2) == 1).then_some(!version.has_default_group_commit()),
         // These two exclude other settings.
         bootstrap: false,
         host: default.host,

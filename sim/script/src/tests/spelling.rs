@@ -38,7 +38,7 @@ fn keys_values_and_names_keep_their_case_and_released_forms_their_meaning() {
         ("Mark Start", "mark Start"),
         ("REPEAT 2 PUT 1 K{n}=V", "repeat 2 put 1 K{n}=V"),
         ("Expect KV(1,X) == \"A\"", "expect kv(1,X) == \"A\""),
-        ("put 1 x='a'", "put 1 x='a'"),
+        ("put 1 x='a'", "put 1 x=a"),
         ("PUT 1 x=it's", "put 1 x=it's"),
         ("cas 1 x='a if=b'", "cas 1 x='a if=b'"),
     ] {
@@ -63,9 +63,10 @@ fn a_wrong_command_gets_the_error_of_its_real_fault() {
 }
 
 #[test]
-fn a_write_that_is_taken_literally_gets_a_warning() {
+fn in_version_4_a_write_that_is_taken_literally_gets_a_warning() {
     let warnings = |command: &str| {
-        let run = crate::play(&format!("cluster\n{command}"), &OpenOptions::default()).unwrap();
+        let source = format!("cluster simulator=4\n{command}");
+        let run = crate::play(&source, &OpenOptions::default()).unwrap();
         String::from_iter(run.remarks.iter().map(ToString::to_string))
     };
     assert!(warnings("propose 1 x＝1").contains('＝'));

@@ -35,7 +35,8 @@ fn misleading_commands_produce_the_recorded_warnings() {
 #[test]
 fn a_disk_outside_the_configuration_stays_empty_and_its_warning_leads_to_a_loaded_one() {
     let disk = "disk 2 1: 1+v2 commit=2";
-    let ignored = warnings(&format!("cluster nodes=2 voters=1\n{disk}\nexpect last(2) == 0"));
+    let ignored =
+        warnings(&format!("cluster nodes=2 voters=1 simulator=4\n{disk}\nexpect last(2) == 0"));
     assert!(ignored.iter().any(|it| it.starts_with("line 2,")), "{ignored:?}");
 
     let advised = format!("cluster nodes=2\ndisk 1 voters=1\n{disk} voters=1");

@@ -153,7 +153,7 @@ fn a_removed_leader_is_said_to_drop_writes_and_crashing_it_brings_a_new_leader()
     let mut store = at_end(&format!("{ELECTED}propose-conf-change 3 r3\nrun 500ms"));
     expect![[r#"
         All quiet: every member has every entry.
-        n3 is still the leader, but it drops every write, because it is no longer a member. To get a leader that accepts writes, crash n3 or transfer its leadership to a voter."#]].assert_eq(&paragraphs(&store));
+        n3 is still the leader, but it appends no writes, because it is no longer a member. To get a leader that accepts writes, crash n3 or transfer its leadership to a voter."#]].assert_eq(&paragraphs(&store));
     assert!(told(&store).next.is_empty());
     store.reduce(Input::Node(3, NodeInput::Crash));
     store.repeat(300, Input::Next);

@@ -106,13 +106,22 @@ fn line_check(file: &str) -> Option<LineCheck> {
     })
 }
 
+/// The scripts with a line that was silently misread. They get an error, and the changelog's
+/// upgrade step restores their runs.
+const NEED_UPGRADE: [&str; 2] = ["as-many-voters-as-nodes.raft", "one-disk-and-all-links.raft"];
+
 /// Checks the sample `file` in the subdirectory `kind` of a release's directory.
 fn check_file(release: &Path, kind: &str, file: &str, expected: &Expectations) -> CheckResult {
     let location = format!("{kind}/{file}");
     let path = release.join(&location);
     match kind {
         "scripts" | "traces" => {
-            let timeline = play_script(&read(&path))?;
+            let mut text = read(&path);
+            if NEED_UPGRADE.contains(&file) {
+                assert!(play_script(&text).is_err(), "{file}");
+                text = script::pin_to_version(&text, cluster::SimulatorVersion::V4);
+            }
+            let timeline = play_script(&text)?;
             expected.check(&location, |condition| check_condition(condition, &timeline))
         }
         "runs" => {

@@ -157,9 +157,9 @@ fn what_harms_no_client_has_a_row_and_a_reason_too() {
 
         1 Time out n3
         21 n3 becomes the leader in term 1
-        99 Send 5 writes a second to n3
-        100 Stall the disk of n2
-        648 n2 falls behind [Its replication waits for the stalled disk of n2.]
+        108 Send 5 writes a second to n3
+        109 Stall the disk of n2
+        678 n2 falls behind [Its replication waits for the stalled disk of n2.]
     "#]].assert_eq(&scripts.map(tell).join("\n"));
 }
 

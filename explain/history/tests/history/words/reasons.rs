@@ -92,6 +92,12 @@ pub(super) const RULES: Rules = &[
             || write.request.is_some_and(|it| now.cluster.is_request_queued(it))
             || s.appends(name).iter().any(|it| !now.disk_holders(it.index, it.term).is_empty())
     })),
+    ("It waits until {n} accepts proposal", |s| s.each(|name| s.now().blockers(name).contains(&s.node(0)))),
+    ("It wait until {n} accepts proposal", |s| s.each(|name| s.now().blockers(name).contains(&s.node(0)))),
+    ("It was still waiting at {n} when the client gave up", |s| s.ends(|step, name| {
+        step.events.iter().any(|it| matches!(it, Node(NodeEvent::ProposalCancelled { node, proposal })
+            if *node == s.node(0) && super::record::name_of(&proposal.entry) == name))
+    })),
     ("No copy can commit, but the client can still retry", |s| s.each(|name| {
         let request = s.run.writes[name].request.and_then(|it| s.now().cluster.request(it));
         request.is_some_and(|it| it.ending.is_none()) && s.has_no_viable_entry(name)
@@ -140,6 +146,7 @@ impl Said<'_> {
         };
         now.log_holders(name).is_empty()
             && !now.is_in_message(name)
+            && now.blockers(name).is_empty()
             && !self.appends(name).iter().any(|it| is_on_disk(it.index, it.term))
     }
 
@@ -199,6 +206,8 @@ impl Said<'_> {
         let arrives = move |at: &usize| {
             write.attempts.iter().any(|(step, _)| step == at)
                 || matches!(steps[*at].input, Input::Node(_, NodeInput::Resume))
+                || matches!(&steps[*at].events[..], [Node(NodeEvent::ProposalUnblocked { proposal, .. }), ..]
+                    if super::record::name_of(&proposal.entry) == name)
                 || steps[*at].has_message(name, |it| matches!(it, NetworkEvent::Delivered { .. }))
         };
         (write.attempts[0].0..=self.at).filter(arrives).map(|at| &steps[at])

@@ -291,6 +291,13 @@ impl Step {
         self.cluster.entries_in_transit().any(|it| name_of(it) == name)
     }
 
+    /// Returns the nodes at which a proposal of a write waits.
+    pub(super) fn blockers(&self, name: &str) -> Vec<NodeId> {
+        self.nodes_where(|node| {
+            self.cluster.blocked_proposals(node.id).any(|it| name_of(&it.entry) == name)
+        })
+    }
+
     /// Returns whether a message with a write has this event, such as being lost.
     pub(super) fn has_message(&self, name: &str, test: impl Fn(&NetworkEvent) -> bool) -> bool {
         self.events.iter().any(|event| match event {

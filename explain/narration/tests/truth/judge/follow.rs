@@ -68,6 +68,10 @@ impl Judge<'_> {
         happened!(self, Machine(MachineEvent::Crashed { node, .. }) if *node == self.id("node"))
     }
 
+    fn blocks_proposal(&self) -> bool {
+        happened!(self, Node(NodeEvent::ProposalBlocked { node, .. }) if *node == self.id("node"))
+    }
+
     fn receives_proposal(&self) -> bool {
         let id = self.id("node");
         happened!(self, Node(NodeEvent::Proposed { node, .. } | NodeEvent::ProposalDropped { node, .. }) if *node == id)
@@ -144,9 +148,16 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[TOLD_FOLLOW_SERVED, TOLD_FOLLOW_TAKEN, TOLD_FOLLOW_FORWARDED, TOLD_FOLLOW_DROPPED], |j| {
-        j.receives_proposal()
+    (&[TOLD_FOLLOW_TAKEN, TOLD_FOLLOW_FORWARDED, TOLD_FOLLOW_DROPPED], |j| j.receives_proposal()),
+    (&[TOLD_FOLLOW_SERVED], |j| j.receives_proposal() || j.blocks_proposal()),
+    (
+        &[TOLD_FOLLOW_CANCELLED],
+        |j| happened!(j, Node(NodeEvent::ProposalCancelled { node, .. }) if *node == j.id("node")),
+    ),
+    (&[TOLD_FOLLOW_CRASH_ENDS_WAIT], |j| {
+        j.has_crashed() && j.before("node").host.blocked_proposals > 0
     }),
+    (&[TOLD_FOLLOW_BLOCKED], |j| j.blocks_proposal()),
     (&[TOLD_FOLLOW_FORWARDED], |j| {
         j.state_confirms(!j.history("node").leads())
             && (j.has_crashed()

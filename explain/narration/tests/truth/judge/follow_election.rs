@@ -18,6 +18,14 @@ impl Judge<'_> {
             })
     }
 
+    fn has_request_in_msgs(&self) -> bool {
+        let mut msgs = self.oracle.lab.outgoing(self.id("node")).iter();
+        msgs.any(|it| {
+            (it.to, it.term) == (self.id("peer"), self.number("term"))
+                && it.msg_type.to_string() == self.text("message")
+        })
+    }
+
     fn polls(&self, is_granted: bool) -> bool {
         happened!(self, Node(NodeEvent::Raft { event: RaftEvent::ReceivedVote { id, from, granted, response, .. }, .. })
             if (*id, *from, *granted) == (self.id("node"), self.id("peer"), is_granted)
@@ -60,7 +68,11 @@ pub(super) const CHECKS: Checks = &[
             if (*id, *term) == (j.id("node"), j.number("term")))
     }),
     (&[TOLD_FOLLOW_OWN_BALLOT], |j| j.id("peer") == j.id("node") && j.queues_ballot(false)),
-    (&[TOLD_FOLLOW_REQUESTS, TOLD_FOLLOW_GRANTS], |j| j.queues_ballot(false)),
+    (&[TOLD_FOLLOW_REQUESTS, TOLD_FOLLOW_REQUESTS_LATER, TOLD_FOLLOW_GRANTS], |j| {
+        j.queues_ballot(false)
+    }),
+    (&[TOLD_FOLLOW_REQUESTS], |j| j.state_confirms(j.has_crashed() || j.has_request_in_msgs())),
+    (&[TOLD_FOLLOW_REQUESTS_LATER], |j| !j.has_request_in_msgs()),
     (&[TOLD_FOLLOW_LOG_CURRENT], |j| j.gets_request(false)),
     (&[TOLD_FOLLOW_LOG_BEHIND], |j| j.gets_request(true)),
     (&[TOLD_FOLLOW_DENIES], |j| j.queues_ballot(true)),

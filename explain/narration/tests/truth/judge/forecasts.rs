@@ -150,6 +150,7 @@ fn every_sentence_about_the_future_has_a_check_that_looks_ahead() {
     ];
     let general_rules = [
         TOLD_SURVIVES_CRASHES,
+        TOLD_IMPLIED_COMMIT_WHY,
         TOLD_IN_MEMORY_WHY,
         TOLD_CRASH_SNAPSHOT,
         TOLD_DROPS_COMMITTED_WHY,

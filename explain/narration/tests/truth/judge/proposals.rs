@@ -2,10 +2,11 @@
 
 use super::{ASSERTS_NOTHING, Checks, Judge, is_leader, progress};
 use crate::oracle::voters;
+use cluster::HostKind;
 use cluster::event::{LogEvent, NodeEvent};
 use cluster::view::{Durability, EntryView};
 use i18n::keys::*;
-use raft_core::{ConfChangeRefusal, MessageType, RaftEvent};
+use raft_core::{ConfChangeRefusal, MessageType, NodeId, RaftEvent};
 
 impl Judge<'_> {
     /// Returns whether `node` has appended an entry at `index` that satisfies `test`.
@@ -129,5 +130,34 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_STILL_JOINT], |j| !j.node("node").config.voters_outgoing.is_empty()),
     (&[TOLD_NO_JOINT], |j| j.node("node").config.voters_outgoing.is_empty()),
     (&[TOLD_CHANGE_UNTOLD], |j| !happened!(j, Log(LogEvent::ConfChangeDropped { .. }))),
+    (&[TOLD_BLOCKED], |j| {
+        let (now, before) = (j.node("node"), j.before("node"));
+        happened!(j, Node(NodeEvent::ProposalBlocked { node, .. }) if *node == now.id)
+            && j.state_confirms(now.host.blocked_proposals > 0 && now.log.last == before.log.last)
+    }),
+    (&[TOLD_BLOCKED_LEADERLESS], |j| j.node("node").lead == 0),
+    (&[TOLD_BLOCKED_REMOVED], |j| j.node("node").lead != 0 && j.history("node").was_removed),
+    (&[TOLD_BLOCKED_BEHIND], |j| j.state_confirms(j.before("node").host.blocked_proposals > 0)),
+    (&[TOLD_UNBLOCKED], |j| {
+        let (now, before) = (j.node("node"), j.before("node"));
+        before.lead != 0 && now.host.blocked_proposals < before.host.blocked_proposals
+    }),
+    (&[TOLD_CANCELLED, TOLD_CANCELLED_WHY], |j| {
+        j.oracle.lab.config().is_some_and(|config| config.host == HostKind::EtcdServer)
+            && happened!(j, Node(NodeEvent::ProposalCancelled { node, .. }) if *node == j.id("node"))
+    }),
+    (&[TOLD_STILL_BLOCKED], |j| {
+        let has_write = |node: &NodeId| {
+            let cluster = j.oracle.lab.cluster().expect("only a cluster blocks proposals");
+            cluster.blocked_proposals(*node).any(|it| it.to_string() == j.text("value"))
+        };
+        !j.ids("waiting").is_empty() && j.ids("waiting").iter().all(has_write)
+    }),
+    (&[TOLD_IMPLIED_COMMIT, TOLD_IMPLIED_COMMIT_WHY], |j| {
+        let (node, index) = (j.node("node"), j.number("index"));
+        let is_change = |at| j.oracle.entry_at(node.id, at).is_some_and(|entry| entry.conf_change);
+        let later_changes = (index + 1..=node.log.last).filter(|at| is_change(*at)).count();
+        j.state_confirms(node.log.committed == index && is_change(index) && later_changes == 1)
+    }),
     (&[TOLD_FORWARDS_WHY, TOLD_FORWARDS_NEXT, TOLD_CHANGE_WHY], ASSERTS_NOTHING),
 ];

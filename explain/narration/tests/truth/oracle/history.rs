@@ -25,6 +25,8 @@ pub(crate) struct NodeHistory {
     pub config: ConfState,
     /// The index of the last membership change that the node has applied.
     pub last_change: Index,
+    /// Whether it has ever applied a change after which it was not a member.
+    pub was_removed: bool,
     /// The indexes of the snapshots that it has taken or installed.
     pub snapshots: BTreeSet<Index>,
     /// The index of the last snapshot that it has installed.
@@ -220,7 +222,12 @@ impl History {
         match *event {
             LogEvent::Committed { node, to, .. } => self.node(node).commit = to,
             LogEvent::Applied { node, index, .. } => self.node(node).applied = index,
-            LogEvent::ConfChanged { node, index, .. } => self.node(node).last_change = index,
+            LogEvent::ConfChanged { node, index, ref config, .. } => {
+                let mut members =
+                    config.voters.iter().chain(&config.voters_outgoing).chain(&config.learners);
+                self.node(node).was_removed |= members.all(|id| *id != node);
+                self.node(node).last_change = index;
+            }
             LogEvent::SnapshotTaken { node, index, .. } => {
                 self.node(node).snapshots.insert(index);
             }

@@ -61,6 +61,9 @@ impl RequestEntries {
                 Event::Network(NetworkEvent::Delivered { message }) => {
                     handled = forwarded_request(message.text.message());
                 }
+                Event::Node(NodeEvent::ProposalUnblocked { proposal, .. }) => {
+                    handled = RequestId::of_write(&proposal.entry);
+                }
                 Event::Node(NodeEvent::Proposed { .. }) => is_queued = is_resuming,
                 Event::Log(LogEvent::Appended { node, last, .. }) => {
                     // No event names a request that waited for its node to resume.

@@ -7,7 +7,7 @@ use script::library::STORIES;
 const ID_PREFIX: &str = "without-";
 const LAST_MARK: &str = "mark harm\n";
 
-const LESSONS: [(&str, &str); 12] = [
+const LESSONS: [(&str, &str); 14] = [
     ("own-term-commit", "08-only-the-own-term"),
     ("log-matching-check", "07-when-logs-disagree"),
     ("up-to-date-vote", "27-who-may-win"),
@@ -20,6 +20,8 @@ const LESSONS: [(&str, &str); 12] = [
     ("truncate-only-on-conflict", "09-late-doubled-out-of-order"),
     ("persist-before-send", "05-the-ready-loop"),
     ("persist-vote", "12-restart-from-the-wal"),
+    ("persist-before-campaign", "05-the-ready-loop"),
+    ("one-unapplied-change", "22-changing-the-members"),
 ];
 
 /// Returns the ID of a rule's story.

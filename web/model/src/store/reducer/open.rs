@@ -1,5 +1,6 @@
 //! Opens a run from a scenario, a script, a dropped file or a link, in place of the current run.
 mod activities;
+mod earlier_version;
 mod link;
 mod new_cluster;
 mod prepared;
@@ -11,7 +12,7 @@ use crate::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::notice;
-use crate::store::base::notice::NoticeKind;
+use crate::store::base::notice::{NoticeKind, NoticeText};
 use crate::store::base::options::example_options;
 use crate::store::base::prefs::Depth;
 use crate::store::base::scenarios::{
@@ -27,6 +28,9 @@ use course::link::Link;
 use script::library::{DEFAULT_NODES, DEFAULT_SEED};
 use script::{self};
 use timeline::Timeline;
+
+/// The number of a script's warnings that a notice quotes.
+const MAX_WARNINGS: usize = 3;
 
 impl Store {
     pub(super) fn reduce_run(&mut self, run: Run) {
@@ -54,6 +58,7 @@ impl Store {
                 self.reset();
             }
             Run::StartOver => self.start_over(),
+            Run::ReplayInCurrentVersion => self.replay_in_current_version(),
             Run::ReturnToOpening => self.return_to_opening(),
             Run::UndoInRun => self.undo_in_run(),
             Run::Undo => self.undo(),
@@ -329,6 +334,22 @@ impl Store {
         setup
     }
 
+    /// Shows the first warnings about the run's script. The readers of an embed cannot change it.
+    fn report_warnings(&mut self) {
+        if !self.offers().panels.reachable.has(Panel::Script) {
+            return;
+        }
+        let warnings = &self.run.setup.notes.warnings;
+        let mut texts = Vec::from_iter(warnings.iter().take(MAX_WARNINGS).map(|warning| {
+            NoticeText::info(keys::NOTICE_SCRIPT_WARNING, vec![("why", warning.to_string())])
+        }));
+        if warnings.len() > MAX_WARNINGS {
+            let args = vec![("count", (warnings.len() - MAX_WARNINGS).to_string())];
+            texts.push(NoticeText::info(keys::NOTICE_MORE_WARNINGS, args));
+        }
+        self.view.notices.show_combined(texts);
+    }
+
     /// Opens the text in the script panel as a new run and closes the panel. If the script fails,
     /// records its error instead. An oversized text only shows a notice.
     fn open_script(&mut self) {
@@ -340,8 +361,14 @@ impl Store {
             return;
         }
         let is_step = self.pending.as_ref().is_some_and(|it| it.is_path_script);
-        let mut setup = self.setup_of_script(self.pin_to_saved_version(text));
-        match setup.start() {
+        let script = self.pin_to_saved_version(text);
+        let mut setup = self.setup_of_script(script.clone());
+        let started = setup.start().or_else(|error| {
+            let (pinned, _) = script::play_as_written_earlier(&script).ok_or(error)?;
+            setup = self.setup_of_script(pinned);
+            setup.start()
+        });
+        match started {
             Ok(timeline) => {
                 self.view.close_panel_for_new_run();
                 let has_ignored_questions = setup.notes.has_questions && !is_step;
@@ -352,6 +379,10 @@ impl Store {
                 }
                 if has_ignored_questions {
                     self.view.notices.inform(keys::PREDICT_IGNORED_ASKS, Vec::new());
+                }
+                if !is_step {
+                    self.report_warnings();
+                    self.report_earlier_version();
                 }
             }
             Err(error) => {

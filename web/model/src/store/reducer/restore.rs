@@ -120,6 +120,9 @@ impl Store {
             }
             Origin::Reload | Origin::Lesson => {}
         }
+        if is_restored && matches!(origin, Origin::Reload | Origin::Library) {
+            self.report_earlier_version();
+        }
         is_restored
     }
 

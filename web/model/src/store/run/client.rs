@@ -140,8 +140,8 @@ impl ClientState {
         if text.is_empty() {
             return commands.player.notices.show(rejection_notice(&InputError::EmptyProposal));
         }
-        let (key, value) = text.split_once('=').unwrap_or((text, ""));
-        let request = Request::Put { key: key.into(), value: value.into() };
+        let (key, value) = script::typed_write(text);
+        let request = Request::Put { key: key.into(), value: value.unwrap_or_default().into() };
         if commands.player.try_apply_inputs([Input::Node(node, NodeInput::Ask { request })]) {
             commands.player.run.user.proposal_count += 1;
             self.draft.clear();

@@ -2,6 +2,7 @@
 //! strategy.
 
 pub(super) mod captions;
+mod earlier_url;
 pub mod log_check;
 pub(super) mod opening;
 pub mod origin;
@@ -72,6 +73,8 @@ pub struct ScenarioNotes {
     pub inputs: Inputs,
     /// The first command that failed and was skipped.
     pub divergence: Option<ScriptError>,
+    /// The likely mistakes in the script.
+    pub warnings: Vec<ScriptError>,
     /// Whether the script has an `ask` line.
     pub has_questions: bool,
 }
@@ -227,6 +230,7 @@ impl Setup {
             inputs,
             has_questions: !run.asks.is_empty(),
             divergence: run.departures.into_iter().next(),
+            warnings: run.remarks,
         });
     }
 

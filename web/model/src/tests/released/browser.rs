@@ -57,7 +57,8 @@ pub(super) fn open_with_progress(url: &str, progress: &str) -> Result<Store, Str
     let stored = Stored { progress, ..Stored::default() };
     let store = visit(url, &stored);
     let notices = store.view.notices.list().iter();
-    let mut unexpected = notices.filter(|notice| notice.key != keys::NOTICE_EARLIER_LESSON);
+    let about_age = [keys::NOTICE_EARLIER_LESSON, keys::NOTICE_EARLIER_VERSION];
+    let mut unexpected = notices.filter(|notice| !about_age.contains(&notice.key));
     match unexpected.next() {
         None => Ok(store),
         Some(notice) => Err(format!("{url}: {:?} {:?}", notice.key, notice.args)),

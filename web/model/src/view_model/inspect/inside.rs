@@ -22,13 +22,18 @@ use crate::store::base::prefs::Depth;
 use crate::store::inspector::follow::followed_stop;
 use crate::store::run::playback::Playback;
 use crate::store::screen::Screen;
+use crate::typed::shorten;
 use crate::view_model::{Scene, labels};
 use causes::calls::{Calls, Interval};
 use causes::function;
 use cluster::HostKind;
+use cluster::event::BlockReason;
 use cluster::input::{Input, NodeInput, Request};
 use node::Node;
-use raft_core::{NONE, NodeId};
+use raft_core::NodeId;
+
+/// The number of characters of a blocked proposal that fit into the note.
+const MAX_PROPOSAL_CHARS: usize = 12;
 use replay::Replay;
 use shown::{Shown, ShownBox};
 
@@ -222,14 +227,32 @@ fn note(scene: Scene, node: &Node) -> Option<String> {
         keys::NODE_NOTE_DOWN
     } else if node.view.paused {
         keys::INSIDE_PAUSED
+    } else if node.view.host.blocked_proposals > 0 {
+        return blocked_note(scene, node);
     } else if parts::of(node).iter().any(|part| part.status(node) == Status::Stalled) {
         keys::INSIDE_STALLED
-    } else if node.view.lead == NONE {
-        keys::INSIDE_NO_LEADER
-    } else if !node.is_member() {
-        keys::INSIDE_NO_MEMBER
     } else {
-        return None;
+        match node.view.host.nil_propc? {
+            _ if !node.lab.version().blocks_proposals() => keys::INSIDE_NIL_IGNORED,
+            BlockReason::Removed => keys::INSIDE_REMOVED,
+            _ => keys::INSIDE_NO_LEADER,
+        }
     };
     Some(scene.fill(key, args![node = labels::node(node.view.id)]))
+}
+
+/// Names the oldest proposal that waits for `propc`, and counts the others.
+fn blocked_note(scene: Scene, node: &Node) -> Option<String> {
+    let oldest = node.lab.cluster()?.blocked_proposals(node.view.id).next()?;
+    let value = shorten(&oldest.to_string(), MAX_PROPOSAL_CHARS);
+    let proposals = match node.view.host.blocked_proposals - 1 {
+        0 => value,
+        more => scene.fill(keys::INSIDE_AND_MORE, args![value, more]),
+    };
+    let key = match node.view.host.nil_propc {
+        Some(BlockReason::Removed) => keys::INSIDE_BLOCKED_REMOVED,
+        Some(_) => keys::INSIDE_BLOCKED,
+        None => keys::INSIDE_BLOCKED_NEXT,
+    };
+    Some(scene.fill(key, args![node = labels::node(node.view.id), proposals]))
 }

@@ -64,9 +64,10 @@ pub fn settings(scene: Scene, view: &ViewState) -> Vec<GroupVm> {
         .collect();
     if !groups.is_empty() {
         let rules = scene.lab().rules();
-        let rows = Rule::ALL.map(|rule| rule_row(scene, view, rule, rules.holds(rule)));
+        let known = Rule::ALL.into_iter().filter(|rule| rule.exists_in(scene.lab().version()));
+        let rows = known.map(|rule| rule_row(scene, view, rule, rules.holds(rule)));
         let note = Some(keys::SETTINGS_RULES_NOTE);
-        groups.push(group(keys::SETTINGS_RULES, note, rows.to_vec()));
+        groups.push(group(keys::SETTINGS_RULES, note, rows.collect()));
     }
     groups
 }
@@ -175,7 +176,7 @@ mod tests {
         let Control::Switch { action, .. } = row.control else { panic!("it is a switch") };
         store.reduce(action);
         let cluster = store.lab().cluster().unwrap();
-        assert!(cluster.config().async_writes && cluster.config().group_commit);
+        assert!(cluster.config().async_writes && cluster.config().has_group_commit());
         assert_eq!(store.position(), position + 1);
     }
 

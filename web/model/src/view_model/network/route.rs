@@ -20,7 +20,7 @@ pub struct StopVm {
 
 pub(crate) fn route(scene: Scene, route: &Route) -> RouteVm {
     let name = |place| match place {
-        Place::Queue(_) if route.waits_for_append() => "msgsAfterAppend".to_owned(),
+        Place::Queue(_) if route.waits_for_append => "msgsAfterAppend".to_owned(),
         Place::Queue(_) => "msgs".to_owned(),
         Place::Ready => "Ready".to_owned(),
         Place::Transport => "Send".to_owned(),

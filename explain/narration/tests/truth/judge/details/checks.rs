@@ -157,6 +157,8 @@ pub(super) const CHECKS: &[(&[Key], Check)] = &[
     (&[k::MACHINE_CHANGE_PROPOSED, k::MACHINE_CHANGE_DROPPED], |j| {
         matches!(j.oracle.input(), Input::Node(node, NodeInput::ProposeConfChange { .. })
                 if *node == j.id("node"))
+            || happened!(j, Node(NodeEvent::ProposalUnblocked { node, proposal })
+                    if *node == j.id("node") && proposal.entry.entry_type != raft_core::EntryType::EntryNormal)
             || happened!(j, Log(LogEvent::ConfChangeDropped { node, .. })
                     if *node == j.id("node"))
     }),
@@ -209,7 +211,9 @@ pub(super) const CHECKS: &[(&[Key], Check)] = &[
     (&[k::EVENT_LOST_CHANCE], |j| j.lost_by(LossReason::Chance)),
     (&[k::MACHINE_LOST_QUEUE_FULL], |j| j.lost_by(LossReason::QueueFull) && j.node("to").paused),
     (&[k::MACHINE_QUEUED], |j| {
-        j.node("to").paused && j.node("to").host.inbox.iter().any(|m| j.names(m))
+        let host = &j.node("to").host;
+        host.inbox.iter().any(|m| j.names(m))
+            || (j.text("kind") == "MsgProp" && host.blocked_proposals > 0)
     }),
     (&[k::EVENT_HELD], |j| j.is_in_flight(|message| message.held)),
     (&[k::EVENT_RELEASED], |j| j.is_in_flight(|message| !message.held)),
@@ -238,6 +242,10 @@ pub(super) const CHECKS: &[(&[Key], Check)] = &[
             if *node == j.id("node") && **data == *j.text("data"))
     }),
     (&[k::EVENT_PROPOSAL_DROPPED], |j| j.node("node").log.last == j.before("node").log.last),
+    (&[k::EVENT_PROPOSAL_BLOCKED], |j| j.state_confirms(j.node("node").host.blocked_proposals > 0)),
+    (&[k::EVENT_PROPOSAL_UNBLOCKED, k::EVENT_PROPOSAL_CANCELLED], |j| {
+        j.state_confirms(j.before("node").host.blocked_proposals > 0)
+    }),
     (&[k::EVENT_REQUEST_SENT], |j| j.request_record(|record| record.attempts == 1)),
     (&[k::EVENT_REQUEST_RETRIED_DROPPED], |j| j.retried_because(RetryReason::Dropped)),
     (&[k::EVENT_REQUEST_RETRIED_TIMEOUT], |j| j.retried_because(RetryReason::TimedOut)),

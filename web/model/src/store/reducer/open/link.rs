@@ -52,6 +52,7 @@ impl Store {
     }
 
     fn report_link(&mut self, link: &Link, divergence: Option<ScriptError>) {
+        self.report_earlier_version();
         if let Some(error) = divergence {
             let args = vec![("why", error.to_string())];
             self.view.notices.inform(keys::NOTICE_LINK_DEPARTS, args);

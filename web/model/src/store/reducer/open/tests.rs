@@ -200,3 +200,21 @@ fn a_script_that_is_dropped_on_an_embed_gets_a_notice_and_no_hidden_panel() {
     store.reduce(Run::ScriptLoaded { text: "cluster nodes=5".to_owned(), open_now: false });
     assert_eq!((store.view.panel, store.notice_keys()), (None, vec![keys::NOTICE_NO_SCRIPT_PANEL]));
 }
+
+#[test]
+fn the_warnings_of_a_script_are_shown_when_it_opens() {
+    let mut store = Store::fresh();
+    store.open_script_text("cluster\npartition (1,2)\n");
+    let [notice] = store.view.notices.list() else { panic!("{:?}", store.notice_keys()) };
+    assert_eq!(notice.key, keys::NOTICE_SCRIPT_WARNING);
+    assert_eq!(notice.args[0].1, "line 2: `partition (1,2)` changes nothing");
+}
+
+#[test]
+fn a_typed_proposal_means_the_same_as_in_a_script() {
+    for text in ["x＝7", "x=\"7\"", "x=7;"] {
+        let mut store = Store::fresh();
+        store.reduce(crate::action::Client::Propose { via: None, text: text.to_owned() });
+        assert_eq!(store.lab().open_requests()[0].request.to_string(), "x=7", "{text}");
+    }
+}

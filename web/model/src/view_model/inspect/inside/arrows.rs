@@ -7,9 +7,10 @@ use crate::i18n::{args, keys};
 use crate::view_model::Scene;
 use causes::calls::Channel;
 use causes::function;
+use cluster::event::BlockReason;
 use cluster::rule::Rule;
 use cluster::view::{HostStage, MessageFields};
-use raft_core::{MessageType, NONE, NodeId};
+use raft_core::{NONE, NodeId};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrow {
@@ -78,17 +79,9 @@ pub(super) fn of(scene: Scene, node: &Node, lead: NodeId, moved: &Movement) -> V
         channel(Arrow::Readyc, Channel::Ready, awaits_advance || !internals.has_ready),
         way_back,
     ];
-    // The state of a removed node does not show whether its `propc` is nil, so that is left out.
-    if lead == NONE || node.is_member() {
-        // The simulator also passes on a proposal that would block in etcd.
-        let is_nil = lead == NONE;
-        arrows.push(vm(
-            Arrow::Propc,
-            Channel::Prop.name(),
-            is_nil,
-            is_used(Channel::Prop) && !is_nil,
-        ));
-    }
+    // Earlier versions of the simulator also pass on a proposal that would block in etcd.
+    let is_nil = lead == NONE || node.view.host.nil_propc == Some(BlockReason::Removed);
+    arrows.push(vm(Arrow::Propc, Channel::Prop.name(), is_nil, is_used(Channel::Prop) && !is_nil));
     if is_used(Channel::Conf) {
         arrows.push(channel(Arrow::Confc, Channel::Conf, false));
     }
@@ -181,7 +174,7 @@ fn into_ready(node: &Node) -> Vec<Arrow> {
         Content::Messages(messages) => messages,
         _ => Vec::new(),
     };
-    let waits = |it: &MessageFields| waits_for_append(it.kind);
+    let waits = |it: &MessageFields| node.waits_for_append(it.kind);
     let ways = [
         (Unstable, Snapshot, has(Snapshot)),
         (Vote, HardState, has(HardState)),
@@ -197,11 +190,6 @@ fn into_ready(node: &Node) -> Vec<Arrow> {
         (ReadStates, StateMachine, has(ReadStates)),
     ];
     ways.into_iter().filter(|way| way.2).map(|(from, to, _)| Arrow::Flow(from, to)).collect()
-}
-
-/// Returns whether raft queues such a message in `msgsAfterAppend`.
-pub(super) fn waits_for_append(kind: MessageType) -> bool {
-    matches!(kind, MessageType::MsgAppResp | MessageType::MsgVoteResp | MessageType::MsgPreVoteResp)
 }
 
 /// Names the node, the channels that the step has used, and those that are nil.

@@ -118,8 +118,9 @@ impl<'a> Node<'a> {
         }
     }
 
-    pub(super) fn is_member(&self) -> bool {
-        self.internals.as_ref().is_some_and(|it| it.tracker.progress().get(self.view.id).is_some())
+    /// Returns whether raft queues such a message in `msgsAfterAppend`.
+    pub(super) fn waits_for_append(&self, kind: MessageType) -> bool {
+        causes::route::waits_for_append(self.lab, self.view.id, kind)
     }
 
     pub(super) fn jobs(&self) -> impl Iterator<Item = Job<'_>> {

@@ -2,7 +2,6 @@
 //! after it, so a box changes from one to the other at the calls that write to it.
 
 use super::Part;
-use super::arrows::waits_for_append;
 use super::contents::Content;
 use super::node::Node;
 use causes::calls::{Calls, Change, Interval, Moment, is_host_call, stage_of};
@@ -99,7 +98,8 @@ impl<'a> Replay<'a> {
     fn writing_line(&self, part: Part, at: usize) -> Option<u32> {
         use Part::*;
         let call = &self.calls[at];
-        let queues = |waits| queued_by(call).is_some_and(|it| waits_for_append(it.kind) == waits);
+        let queues =
+            |waits| queued_by(call).is_some_and(|it| self.after.waits_for_append(it.kind) == waits);
         let is_at_start = match (part, call.name()) {
             (StepsOnAdvance | Advance, function::Advance) => return Some(Moment::RETURN),
             (Transport | AppendThread | ApplyThread, function::serveChannels) => {

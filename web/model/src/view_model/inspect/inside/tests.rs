@@ -115,7 +115,7 @@ fn faults_and_settings_change_the_drawing() {
           raft: Term 1, Vote n1 (Plain)
           committed 0: applied 0 (Plain)
           Storage: [1] (Plain)
-        n1 knows no leader, so propc is nil. In etcd, a proposal blocks. The simulator drops it.
+        n1 knows no leader, so propc is nil, and a proposal would block.
         readyc is nil, confc, Flow(CommittedEntries, StateMachine)
           trk: Match n1=2, n2=2 (Plain)
           kvstore: applied to #2 (Done)

@@ -70,6 +70,8 @@ fn each_story_has_its_harm_only_while_its_rule_is_off() {
         truncate-only-on-conflict: n1’s MsgApp adds nothing, because n2 already has entry 2.
         persist-before-send: n1 has written the no-op entry to its WAL, but the write is not durable yet.
         persist-vote: n2 denies n3 its vote: it already voted for n1 in term 1.
+        persist-before-campaign: n3 crashes and loses its copy of x=1.
+        one-unapplied-change: n2 marks entry 2 as committed, because its log has a later membership change.
     "#]].assert_eq(&differences);
 }
 

@@ -66,7 +66,7 @@ impl Change {
             Change::CheckQuorum(on) => config.check_quorum = on,
             Change::AsyncWrites(on) => {
                 config.async_writes = on;
-                config.group_commit |= on;
+                config.group_commit = on.then_some(true).or(config.group_commit);
             }
             Change::Host(host) => config.host = host,
             Change::Seed(seed) => config.seed = seed,

@@ -35,9 +35,9 @@ fn the_rest_of_a_series_is_one_stop_in_both_directions() {
     let mut store = at_start(&format!("{NO_LEADER}crash 2"));
     let mut forward = stops(&mut store, 4, Time::Step);
     expect![[r#"
-        1: n1 drops x=1 because it knows of no leader.
-        2: n1 drops x=2 because it knows of no leader.
-        12: n1 drops 10 more proposals (x=3 to x=12) because it knows of no leader.
+        1: The proposal x=1 waits at n1.
+        2: The proposal x=2 waits at n1.
+        12: 10 more proposals (x=3 to x=12) wait at n1.
         13: n2 crashes. The data on its disk is intact."#]]
     .assert_eq(&forward.join("\n"));
     forward.pop();
@@ -68,8 +68,7 @@ fn a_finer_step_size_stops_within_a_series() {
     let mut store = at_start(NO_LEADER);
     store.repeat(3, Time::Step);
     store.reduce(View::StepSize(StopAt::Event));
-    expect!["11: n1 drops x=11 because it knows of no leader."]
-        .assert_eq(&stops(&mut store, 1, Time::Back)[0]);
+    expect!["11: The proposal x=11 waits at n1."].assert_eq(&stops(&mut store, 1, Time::Back)[0]);
 }
 
 fn at_mark_from(script: &str) -> Store {
@@ -181,11 +180,7 @@ fn play_narrates_the_rest_of_a_series_at_its_end() {
     store.reduce(Time::TogglePlay);
     let told = store.watch_playback();
     let drops = Vec::from_iter(told.iter().filter(|it| it.contains("drops")).cloned());
-    expect![[r#"
-        n1 drops x=1 because it knows of no leader.
-        n1 drops x=2 because it knows of no leader.
-        n1 drops 10 more proposals (x=3 to x=12) because it knows of no leader."#]]
-    .assert_eq(&drops.join("\n"));
+    expect![""].assert_eq(&drops.join("\n"));
 }
 
 #[test]

@@ -5,7 +5,7 @@ use crate::store::run::selection::SourcePicture;
 use causes::follow::Happening;
 
 /// Returns the boxes that the sentence of a stop names, and the others that its call may change.
-fn named_boxes(happening: &Happening) -> (&'static [Part], &'static [Part]) {
+fn named_boxes(happening: &Happening, is_async: bool) -> (&'static [Part], &'static [Part]) {
     use Happening::*;
     use Part::*;
     match happening {
@@ -16,6 +16,7 @@ fn named_boxes(happening: &Happening) -> (&'static [Part], &'static [Part]) {
         | PreviousMatches { .. }
         | LogChecked(..) => (&[], &[]),
         Appended | Accepted | Stable(_) => (&[Unstable], &[]),
+        VoteRequested(ballot) if is_async && !ballot.is_pre_vote => (&[MsgsAfterAppend], &[]),
         Forwarded(_) | Queued { .. } | VoteRequested(_) => (&[Msgs], &[]),
         AckQueued(_) | OwnVoteQueued(_) => (&[MsgsAfterAppend], &[]),
         InReady => (&[Entries], &[HardState, Messages, StorageAppend, CommittedEntries]),
@@ -45,7 +46,8 @@ fn follow(mut store: Store) -> String {
     for at in 0..followed_stop(&store.run).unwrap().journey.stops.len() {
         let stop = followed_stop(&store.run).unwrap().journey.stops[at].clone();
         let vm = in_place_of_logs(store.scene(), store.screen(), &store.playback).unwrap();
-        let (named, others) = named_boxes(&stop.happening);
+        let (named, others) =
+            named_boxes(&stop.happening, store.lab().config().unwrap().async_writes);
         assert_eq!(vm.node, format!("n{}", stop.node));
         let changed = Vec::from_iter(vm.boxes.iter().filter(|it| it.has_changed));
         let is_changed = |part: &Part| changed.iter().any(|it| it.part == *part);

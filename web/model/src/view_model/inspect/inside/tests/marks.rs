@@ -110,8 +110,8 @@ impl Step<'_> {
         let [old, new] = self.views();
         let mut unsynced = new.host.wal_records.iter().filter(|(_, is_synced)| !is_synced);
         let is_response = |it: &MessageView| {
-            use MessageType::{MsgAppResp, MsgPreVoteResp, MsgVoteResp};
-            matches!(it.kind, MsgAppResp | MsgVoteResp | MsgPreVoteResp)
+            use MessageType::{MsgAppResp, MsgPreVoteResp, MsgVote, MsgVoteResp};
+            matches!(it.kind, MsgAppResp | MsgVote | MsgVoteResp | MsgPreVoteResp)
         };
         let is_installed = old.log.machine < new.log.machine && old.log.machine < new.log.first;
         match (from, to) {

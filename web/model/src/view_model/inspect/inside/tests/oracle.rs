@@ -289,7 +289,12 @@ fn is_true(vm: &BoxVm, cluster: &Cluster, id: NodeId, memory: &Memory, events: &
 fn check_channels(vm: &InsideVm, cluster: &Cluster, id: NodeId, memory: &Memory) {
     for arrow in &vm.arrows {
         let is_nil = match arrow.name {
-            "propc" => Some(cluster.raft(id).unwrap().lead() == NONE),
+            "propc" => {
+                let raft = cluster.raft(id).unwrap();
+                // Whether a node was removed, and when, depends on its past.
+                let is_member = raft.trk().progress().contains(id);
+                (raft.lead() == 0 || is_member).then_some(raft.lead() == 0)
+            }
             // The step has used the channel, whatever it is afterwards.
             _ if arrow.is_bold => Some(false),
             "readyc" if memory.advancec => Some(true),

@@ -1,0 +1,93 @@
+//! Says that a run uses an earlier version of the simulator, and replays it under today's.
+
+use crate::action::{Panel, Run};
+use crate::i18n::keys;
+use crate::store::Store;
+use crate::store::base::notice::Offer;
+use cluster::SimulatorVersion;
+use course::link::Link;
+
+impl Store {
+    /// Lessons, practice sets and embeds are left alone, because their texts and questions fit
+    /// the run as it is.
+    pub(in crate::store) fn report_earlier_version(&mut self) {
+        let version = self.lab().cluster().map(|cluster| cluster.config().version);
+        let is_own_run = self.study.lesson.is_none()
+            && self.study.practice.is_none()
+            && self.offers().panels.reachable.has(Panel::Script);
+        if let Some(version) = version.filter(|it| *it < SimulatorVersion::default() && is_own_run)
+        {
+            let args = vec![("version", (version as u64).to_string())];
+            let replay = Offer::new(keys::NOTICE_REPLAY_CURRENT, Run::ReplayInCurrentVersion);
+            self.view.notices.show_offer(keys::NOTICE_EARLIER_VERSION, args, replay);
+        }
+    }
+
+    /// The captions are left out, because they describe the earlier run.
+    pub(super) fn replay_in_current_version(&mut self) {
+        let script = script::with_current_version(&script::write(&self.run.timeline));
+        self.run.user.has_moved = true;
+        self.open_link(&Link { script, ..Link::default() });
+        self.run.origin.is_user_script = true;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn has_x(store: &Store) -> bool {
+        !store.lab().nodes()[0].kv.is_empty()
+    }
+
+    #[test]
+    fn an_earlier_run_says_so_and_is_replayed_only_on_request() {
+        let script = "cluster simulator=4\npropose 1 x=1\nrun 5s\n".to_owned();
+        let link = Link { script, ..Link::default() }.encode().unwrap();
+        let mut store = Store::with_options(&[("link", &link)]);
+        assert_eq!(store.notice_keys(), [keys::NOTICE_EARLIER_VERSION]);
+        assert!(!has_x(&store));
+
+        store.reduce(store.view.notices.list()[0].offer.clone().unwrap().action);
+        assert!(has_x(&store) && store.lab().version() == SimulatorVersion::default());
+        assert!(!store.notice_keys().contains(&keys::NOTICE_EARLIER_VERSION));
+        store.complete(Run::Undo);
+        assert!(!has_x(&store));
+    }
+
+    #[test]
+    fn a_script_or_lesson_that_expects_the_earlier_behaviour_still_opens() {
+        let script = "cluster\nput 1 x=1\nexpect refused(1)\n";
+        let mut store = Store::fresh();
+        store.open_script_text(script);
+        assert_eq!(store.notice_keys(), [keys::NOTICE_EARLIER_VERSION]);
+
+        let run = course::lesson::run(script).unwrap();
+        assert_eq!(run.timeline.lab().version(), SimulatorVersion::V4);
+        assert!(run.remarks[0].to_string().starts_with("line 3: under today's simulator"));
+    }
+
+    #[test]
+    fn the_url_of_a_scenario_keeps_its_step() {
+        for id in script::library::ALL {
+            let source = script::library::source(id).unwrap();
+            let earlier = script::pin_to_version(source, SimulatorVersion::V4);
+            let mut earlier =
+                script::open(&earlier, &script::library::default_options(id)).unwrap();
+            earlier.seek(earlier.len().min(1_000) * 9 / 10);
+            let step = earlier.position().to_string();
+            let store = Store::with_options(&[("scenario", id), ("step", &step)]);
+            assert_eq!(store.lab().node_summaries(), earlier.lab().node_summaries(), "{id}");
+        }
+    }
+
+    #[test]
+    fn a_url_with_a_link_or_an_unchanged_step_opens_todays_run() {
+        let link = Link::default().encode().unwrap();
+        let version = |options| Store::with_options(options).lab().version();
+        let late = [("scenario", "failover"), ("step", "1000"), ("link", &link)];
+        assert_eq!(version(&late[..2]), SimulatorVersion::V4);
+        assert_eq!(version(&late), SimulatorVersion::V5);
+        assert_eq!(version(&[("scenario", "failover"), ("step", "50")]), SimulatorVersion::V5);
+    }
+}
