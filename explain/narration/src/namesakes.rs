@@ -11,7 +11,7 @@ use i18n::keys::{
 use raft_core::Index;
 
 /// How far from an entry to look for its namesakes. The limit keeps each step cheap.
-const SEARCH_DISTANCE: Index = 32;
+const SEARCH_DISTANCE: Index = 64;
 
 /// Adds the index or the term to a value that names an entry ambiguously.
 pub(crate) fn qualify(step: &StepContext, headline: Key, value: &mut Arg) {

@@ -4,10 +4,11 @@ use crate::timeline::Timeline;
 use cluster::event::{
     Event, LabEvent, LogEvent, MachineEvent, NetworkEvent, NodeEvent, TruncateReason,
 };
+use cluster::input::MessageId;
 use cluster::view::EntryView;
 use litemap::LiteMap;
 use raft_core::{Index, MessageType, NodeId, RaftEvent, Term};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use trace::{NodeAtStart, Record, RecordKind, Trace};
 
@@ -59,6 +60,9 @@ struct RecordCollector {
     terms: LiteMap<NodeId, Term>,
     /// The log of each node, according to the records so far.
     logs: LiteMap<NodeId, RecordedLog>,
+    /// The forwarded proposals that wait for `propc`. A trace has no queue for them, so it records
+    /// them as received when they arrive.
+    blocked: BTreeSet<MessageId>,
     records: Vec<Record>,
 }
 
@@ -74,7 +78,7 @@ impl RecordCollector {
                 self.terms.insert(*node, *term);
             }
             let later = &timeline.events()[at + 1..];
-            let Some((mut node, mut kind)) = to_record_kind(event, later, timeline.lab()) else {
+            let Some((mut node, mut kind)) = self.record_kind(event, later, timeline.lab()) else {
                 continue;
             };
             if let RecordKind::Send { message } = &kind
@@ -94,6 +98,26 @@ impl RecordCollector {
             for what in [kind].into_iter().chain(install) {
                 self.records.push(Record { position, ms, node, term, what });
             }
+        }
+    }
+
+    /// Works like [`to_record_kind`], but ends the message of a blocked proposal at its arrival.
+    fn record_kind(
+        &mut self,
+        event: &Event,
+        later: &[Event],
+        lab: &Lab,
+    ) -> Option<(NodeId, RecordKind)> {
+        let is_blocked = matches!(later, [Event::Node(NodeEvent::ProposalBlocked { .. }), ..]);
+        match event {
+            Event::Network(NetworkEvent::Queued { message }) if is_blocked => {
+                self.blocked.insert(message.id);
+                Some((message.to, RecordKind::Receive { message: message.clone() }))
+            }
+            Event::Network(
+                NetworkEvent::Delivered { message } | NetworkEvent::Lost { message, .. },
+            ) if self.blocked.remove(&message.id) => None,
+            _ => to_record_kind(event, later, lab),
         }
     }
 }

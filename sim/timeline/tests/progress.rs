@@ -104,7 +104,7 @@ fn one_scenario_takes_all_six_arrows() {
 #[test]
 fn the_transitions_of_random_runs_are_those_of_their_calls() {
     let mut paths = BTreeSet::new();
-    for seed in sweep::seeds(100) {
+    for seed in sweep::seeds(300) {
         let mut run = RandomRun::new(seed, Recipe::Everything, None);
         run.play(1_500);
         let timeline = run_script(&swarm::script(run.config(), run.inputs()));

@@ -181,12 +181,14 @@ fn check_hint(run: &Timeline, context: &DiagramContext, vm: &DiagramVm) -> usize
         return 0;
     }
     let is_hint = |words: String| {
-        let name = if context.is_etcd_view() {
-            "RejectHint"
+        let name = ["hint", "提示"][usize::from(context.locale == Locale::ZH)];
+        if context.is_etcd_view() {
+            // The shortest wording is the last resort of a narrow pane.
+            words.starts_with("RejectHint") && words.contains(&format!(" {hint}"))
+                || words == format!("{name} {hint}")
         } else {
-            ["hint", "提示"][usize::from(context.locale == Locale::ZH)]
-        };
-        words.starts_with(name) && words.contains(&format!(" {hint}"))
+            words.starts_with(name) && words.contains(&format!(" {hint}"))
+        }
     };
     let captions = vm.lane(follower).all(Role::Caption);
     assert!(captions.map(Group::words).any(is_hint), "{}", describe(vm.lane(follower)));

@@ -1,5 +1,6 @@
 //! The rejections by which a leader finds a follower's last matching entry, and removed entries.
 use super::{Content, Found, Interval, Kind};
+use cluster::event::{Event, LogEvent};
 use cluster::view::NodeView;
 use raft_core::{Index, NodeId, ProgressState};
 use std::sync::Arc;
@@ -96,7 +97,11 @@ impl Interval<'_> {
         let is_probing = progress.is_some_and(|it| it.state == ProgressState::Probe);
         repair.is_open = self.leads(leader, term)
             && (repair.matched.is_none() || is_probing && latest.fact != Fact::Acknowledged);
-        (repair.is_open || repair.changed_at > self.since).then_some(repair)
+        // The journal has no note for the rejection of a pipelined append.
+        let rejects_again = self.run.events().iter().any(|event| {
+            matches!(*event, Event::Log(LogEvent::AppRejected { follower: id, .. }) if id == follower)
+        });
+        (repair.is_open || repair.changed_at > self.since || rejects_again).then_some(repair)
     }
 
     /// Returns each node's latest removal in the interval, or in a repair that reaches into it.

@@ -142,7 +142,8 @@ impl Walk<'_> {
         let append = &self.past.step(call.position).calls[append.index];
         let index = append.result()?.number()?;
         let spans = self.past.timeline().chronicle().spans(append.node);
-        Some(EntryId { term: spans.iter().rfind(|span| span.from <= call.position)?.term, index })
+        // A node that resumes can step down later in the step, but it has led in the earlier term.
+        Some(EntryId { term: spans.iter().rfind(|span| span.from < call.position)?.term, index })
     }
 
     /// Returns the call that receives a message, or adds the stop at which it is lost.

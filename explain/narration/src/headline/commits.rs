@@ -29,6 +29,10 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
     let is_inherited = |entry: &EntryView| entry.term < leader.term && !entry.conf_change;
     let mut candidates = batch.iter().filter(|it| it.index == last || is_inherited(it));
     let entry = candidates.rfind(|it| count_of(it).is_quorum)?;
+    // An entry of the leader's own term commits the inherited ones before it.
+    let commits = |it: &&EntryView| it.term >= leader.term && count_of(it).is_quorum;
+    let entry =
+        if is_inherited(entry) { batch.iter().rfind(commits).unwrap_or(entry) } else { entry };
     let (count, last) = (count_of(entry), entry.index);
     let is_new = |entry: &EntryView| {
         let mut others = step.durable_holders(entry);

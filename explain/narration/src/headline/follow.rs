@@ -110,6 +110,13 @@ pub struct Ballot {
 }
 
 impl Ballot {
+    /// Says in which queue `node` puts its request.
+    fn request_draft(self, step: &StepContext, node: NodeId) -> Draft {
+        let waits = !self.is_pre_vote && super::elections::delays_vote_requests(step, node);
+        let sentence = if waits { TOLD_FOLLOW_REQUESTS_LATER } else { TOLD_FOLLOW_REQUESTS };
+        self.draft(step, sentence, false)
+    }
+
     /// Starts a sentence about the request for this vote, or about its response.
     fn draft(self, step: &StepContext, sentence: Key, is_response: bool) -> Draft {
         let kind = match (self.is_pre_vote, is_response) {
@@ -245,12 +252,7 @@ impl Step<'_> {
             Happening::Campaigned(it) if it.is_pre_vote => plain(TOLD_FOLLOW_PRE_CANDIDATE),
             Happening::Campaigned(it) => it.draft(step, TOLD_FOLLOW_CANDIDATE, false),
             Happening::OwnVoteQueued(it) => it.draft(step, TOLD_FOLLOW_OWN_BALLOT, true),
-            Happening::VoteRequested(it)
-                if !it.is_pre_vote && super::elections::delays_vote_requests(step, node) =>
-            {
-                it.draft(step, TOLD_FOLLOW_REQUESTS_LATER, false)
-            }
-            Happening::VoteRequested(it) => it.draft(step, TOLD_FOLLOW_REQUESTS, false),
+            Happening::VoteRequested(it) => it.request_draft(step, node),
             Happening::RequestSent(it) => it.draft(step, TOLD_FOLLOW_BALLOT_SENT, false),
             Happening::LogChecked(candidate, true) => with_peer(TOLD_FOLLOW_LOG_CURRENT, candidate),
             Happening::LogChecked(candidate, false) => with_peer(TOLD_FOLLOW_LOG_BEHIND, candidate),

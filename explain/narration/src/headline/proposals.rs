@@ -51,7 +51,10 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
     let draft = draft.reason_if(blocked::is_unblocking(step), TOLD_UNBLOCKED);
     if let Some(index) = appended_index(action) {
         let draft = draft.with_args(typed_args![index]).at(&[index]);
-        let draft = if is_change {
+        // A trace does not say that a leader has refused a change, but shows the no-op entry.
+        let is_replaced = step.lab.recording().is_some()
+            && step.entry_at(node, index).is_some_and(|entry| !entry.conf_change);
+        let draft = if is_change && !is_replaced {
             change_appended(step, action, draft, view)
         } else {
             value_appended(step, action, draft, view, index)

@@ -96,7 +96,7 @@ fn random_runs_have_no_false_sentence_and_no_missing_event() {
 #[test]
 fn rare_runs_have_no_false_sentence_and_no_missing_event() {
     let seeds = sweep::sample(RARE_SEEDS).map(|(seed, _)| seed);
-    audit_seeds(seeds, Hosts::Plain).assert_clean();
+    audit_seeds(seeds, Hosts::OfVersion4).assert_clean();
 }
 
 #[test]

@@ -304,7 +304,7 @@ impl Oracle {
     /// one, once nothing stops its process or its disk. A node that panics first counts as well.
     pub(crate) fn has_queued(&self, node: NodeId, test: impl Fn(&MessageView) -> bool) -> bool {
         // An armed crash cannot be cancelled, so it is moved to a rare stage, or else to another.
-        let rare_stages = [HostStage::SnapSave, HostStage::SnapRecord];
+        let rare_stages = [HostStage::SnapSave, HostStage::SnapRecord, HostStage::Respond];
         rare_stages.into_iter().any(|stage| {
             let mut lab = self.lab.clone();
             let preparation = [

@@ -198,6 +198,8 @@ pub(crate) enum Hosts {
     Plain,
     WithoutNoOp,
     WithGroupCommit,
+    /// Plain hosts under the simulator with which the rare seeds were found.
+    OfVersion4,
 }
 
 /// Returns a new cluster and at least `length` inputs for it.
@@ -229,6 +231,7 @@ pub(crate) fn generate(
     match hosts {
         Hosts::Random => swarm::random_hosts(seed, &mut config),
         Hosts::Plain => {}
+        Hosts::OfVersion4 => config.version = cluster::SimulatorVersion::V4,
         Hosts::WithoutNoOp => config.disable_no_op = true,
         Hosts::WithGroupCommit => config.group_commit = Some(true),
     }

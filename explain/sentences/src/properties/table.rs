@@ -184,7 +184,7 @@ pub(super) const SENTENCES: &[Row] = &[
 
     // Log repair.
     row(&[
-        TOLD_DROPS, TOLD_DROPS_UNCHECKED, TOLD_REFUSES_APPEND_WHY, TOLD_PROBE_BEFORE_NEXT,
+        TOLD_DROPS, TOLD_DROPS_UNCHECKED, TOLD_REFUSES_APPEND_WHY,
         TOLD_TOO_SHORT_WHY, TOLD_HINT, TOLD_HINT_LAST, TOLD_REJECTION_SENT,
         TOLD_REJECTION_SENT_PAPER, TOLD_REJECTION_HINT, TOLD_REJECTION_HINT_INDEX,
         TOLD_REJECTION_NO_HINT, TOLD_BACK, TOLD_BACK_HINT, TOLD_BACK_SEARCHED, TOLD_BACK_NONE,
@@ -193,15 +193,19 @@ pub(super) const SENTENCES: &[Row] = &[
         TOLD_BACK_STALE_MATCHED, TOLD_NEEDS_SNAPSHOT_MOVES, TOLD_ENTERS_SNAPSHOT,
         TOLD_OLD_APPEND_WHY, TOLD_REJECTED_EMPTY, TOLD_STALE_DURING_SNAPSHOT,
         TOLD_QUEUED_EARLIER, TOLD_BACK_TO_START, TOLD_LOG_EMPTY, TOLD_HINT_ZERO,
-        TOLD_QUEUED_BEFORE_BACKOFF, TOLD_PROBE_CARRIES, TOLD_REJECTS_AFTER_LOSS,
+        TOLD_QUEUED_BEFORE_BACKOFF, TOLD_REJECTS_AFTER_LOSS,
         TOLD_PAPER_BY_ONE,
     ]),
     row(&[TOLD_BACK_STALE, TOLD_TOO_SHORT, TOLD_REFUSES_APPEND]).importance(Detail),
     row(&[TOLD_DROPS_WHY, TOLD_DROPS_ALL_WHY]).claims(&[Uncommitted]),
     row(&[TOLD_MAJORITY_OVERWRITTEN]).claims(&[Uncommitted, GuaranteesHold]),
-    row(&[TOLD_PROBE_WHY, TOLD_DROPS_WITHOUT_BACKOFF])
-        .claims(&[RuleEnabled(Raft(LogMatchingCheck))]),
-    row(&[TOLD_PROBE_SENT]).claims(&[RuleEnabled(Raft(LogMatchingCheck))]).starts_repair(),
+    row(&[TOLD_DROPS_WITHOUT_BACKOFF]).claims(&[RuleEnabled(Raft(LogMatchingCheck))]),
+    row(&[TOLD_PROBE_BEFORE_NEXT, TOLD_PROBE_CARRIES]).shared(node),
+    row(&[TOLD_PROBE_WHY]).claims(&[RuleEnabled(Raft(LogMatchingCheck))]).shared(node),
+    row(&[TOLD_PROBE_SENT])
+        .claims(&[RuleEnabled(Raft(LogMatchingCheck))])
+        .shared(node)
+        .starts_repair(),
     row(&[TOLD_REJECTION_WAITS]).claims(&[RuleEnabled(PersistBeforeSend)]),
     row(&[TOLD_REFUSES_NEXT])
         .claims(&[IsLeader(leader), CanReceive { to: leader, from: node }]),

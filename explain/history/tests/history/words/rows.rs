@@ -113,7 +113,8 @@ pub(super) const RULES: Rules = &[
         if *node == s.node(0) && is_read(text, &s.texts[0]))),
     ("{w} is committed", |s| s.each(|it| s.gains_commit(it, 1))),
     ("{w} is committed in term {#}", |s| s.each(|it| {
-        let is_leaders_term = s.steps().iter().any(|step| step.nodes.iter().any(|node| node.term == s.numbers[0]));
+        // A leader that resumes can commit and step down in one step.
+        let is_leaders_term = s.run.steps[s.since.max(1) - 1..=s.at].iter().any(|step| step.nodes.iter().any(|node| node.term == s.numbers[0]));
         s.gains_commit(it, 1) && s.commits(it)[0].term < s.numbers[0] && is_leaders_term
     })),
     ("{w} is committed after all", |s| s.each(|it| s.gains_commit(it, 1)) && s.run.is_unsafe(s.at)),

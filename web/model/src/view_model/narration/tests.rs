@@ -129,7 +129,7 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
             n1 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | Press C to crash n1 now.
             n1 has persisted the no-op entry of term 8. | Press → to see the next step.
             n1 appends the no-op entry of term 8 to Storage. | The data is fsynced to the WAL. raft does not know that yet, so the entry is also in unstable. | Press → to see the next step.
-            n1 sends MsgApp to n2 with Index 10 and LogTerm 6. | The message carries entry 11. Next is 11, so n1 checks whether the logs match at the previous index. n2 accepts the message only if its own entry 10 has term 6. | Press → to see the next step.
+            n1 sends MsgApp to n2, n3, n6, n7 with Index 10 and LogTerm 6. | The message carries entry 11. Next is 11, so n1 checks whether the logs match at the previous index. n2, n3, n6, n7 each accept the message only if their own entry 10 has term 6. | Press → to see the next step.
             The no-op entry of term 8 is being replicated. | The data is on the disk of n1. Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n4 discards o=6: its entry 11 has term 6, but n1’s has term 8. | The entry was not committed, so no acknowledged write is lost. n1 did not have to retry at an earlier index, because the previous entry matched.
             n4 starts to persist the no-op entry of term 8 from a Ready. | The node writes and fsyncs first, so 1 message in the same Ready must wait. | Press → to see the next step.
