@@ -17,8 +17,8 @@ jobs:
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
       - name: Install Rust
-        run: rustup toolchain install 1.95.0 --profile minimal && rustup default 1.95.0
+        run: rustup toolchain install 1.100.1 --profile minimal && rustup default 1.100.1
       - name: Install cargo-audit
-        run: cargo install --locked cargo-audit@0.22.1
+        run: cargo install --locked cargo-audit@0.23.0
       - name: Compare Cargo.lock with the RustSec database
         run: cargo audit

@@ -23,7 +23,7 @@ jobs:
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
       - name: Install Rust
-        run: rustup toolchain install 1.95.0 --profile minimal && rustup default 1.95.0
+        run: rustup toolchain install 1.100.1 --profile minimal && rustup default 1.100.1
       - uses: Swatinem/rust-cache@6323deb102c322ba6fcbdcafc7e3dddab59af2b6 # v2.9.2
         if: github.ref_type != 'tag' # a release is built from its sources alone
         with:

@@ -41,7 +41,7 @@ jobs:
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
       - name: Install Rust
-        run: rustup toolchain install 1.95.0 --profile minimal && rustup default 1.95.0
+        run: rustup toolchain install 1.100.1 --profile minimal && rustup default 1.100.1
       - name: Build the site and the single-file page
         run: cargo xtask single-file raftglass.html
       - name: Archive the site
@@ -73,7 +73,7 @@ jobs:
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
       - name: Install Rust
-        run: rustup toolchain install 1.95.0 --profile minimal --target "$TRIPLE" && rustup default 1.95.0
+        run: rustup toolchain install 1.100.1 --profile minimal --target "$TRIPLE" && rustup default 1.100.1
       # The Visual C++ runtime is not part of Windows, so it is linked statically. Unlike RUSTFLAGS, `--config` does not
       # reach the nested build of the web app.
       - name: Build the CLI

@@ -26,7 +26,7 @@ jobs:
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
       - name: Install Rust
-        run: rustup toolchain install 1.95.0 --profile minimal && rustup default 1.95.0
+        run: rustup toolchain install 1.100.1 --profile minimal && rustup default 1.100.1
       - uses: Swatinem/rust-cache@6323deb102c322ba6fcbdcafc7e3dddab59af2b6 # v2.9.2
         with:
           cache-bin: false # a restored ~/.cargo/bin can break rustup's proxies on a newer runner image
@@ -53,7 +53,7 @@ jobs:
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
       - name: Install Rust
-        run: rustup toolchain install 1.95.0 --profile minimal && rustup default 1.95.0
+        run: rustup toolchain install 1.100.1 --profile minimal && rustup default 1.100.1
       - uses: Swatinem/rust-cache@6323deb102c322ba6fcbdcafc7e3dddab59af2b6 # v2.9.2
         with:
           cache-bin: false # a restored ~/.cargo/bin can break rustup's proxies on a newer runner image
@@ -75,7 +75,10 @@ jobs:
         if: env.ALL_CHECKS == 'true'
         run: |
           sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb hugo jekyll pandoc
-          cargo install --locked trunk@0.21.14
+          cargo install --locked trunk@0.22.1
+      - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
+        with:
+          node-version: 26
       - name: Install the tools that read a printed lecture
         run: sudo apt-get install --yes --no-install-recommends poppler-utils fonts-noto-cjk
       - name: Run the lints and the browser tests
@@ -93,7 +96,7 @@ jobs:
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
       - name: Install Rust
-        run: rustup toolchain install 1.95.0 --profile minimal && rustup default 1.95.0
+        run: rustup toolchain install 1.100.1 --profile minimal && rustup default 1.100.1
       - uses: Swatinem/rust-cache@6323deb102c322ba6fcbdcafc7e3dddab59af2b6 # v2.9.2
         with:
           cache-bin: false # a restored ~/.cargo/bin can break rustup's proxies on a newer runner image

@@ -1,6 +1,6 @@
 //! Records which functions ran, with their values and the lines that ran (feature `calls`).
 //!
-//! This module is for inspection and may change in any version. It needs Rust 1.88.
+//! This module is for inspection and may change in any version.
 //!
 //! ```
 //! use raft_core::{Config, MemoryStorage, RawNode, calls};

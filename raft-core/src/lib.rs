@@ -251,7 +251,7 @@
 //!   variants to errors and events, and fields to [`Config`], [`InitialState`] and [`Message`], so
 //!   write `..Config::default()`.
 //! - The state that [`RawNode::raft`] exposes is for inspection and may change in any version.
-//! - The minimum supported Rust version is 1.85. Raising it is a new minor version.
+//! - The minimum supported Rust version is 1.100. `CHANGELOG.md` says when it rises.
 //!
 //! Terms such as Progress, Ready or Inflights are etcd's; "paper" is Ongaro and Ousterhout, *In
 //! Search of an Understandable Consensus Algorithm (Extended Version)*, 2014, and "thesis"

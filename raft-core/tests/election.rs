@@ -1,6 +1,8 @@
 //! Edge cases of elections, leases, leadership transfers and reads, where ports of etcd's raft tend
 //! to differ from it.
 
+use std::assert_matches;
+
 use crate::cluster::*;
 use raft_core::{
     ConfState, Config, Error, Message, MessageType::*, NONE, RaftEvent, ReadOnlyOption, Snapshot,
@@ -342,10 +344,7 @@ fn malformed_messages_are_rejected_and_leave_the_log_unchanged() {
         let log = node.raft().log().clone();
         let error = node.step(request).unwrap_err().to_string();
         assert!(error.ends_with(problem), "{error}");
-        assert!(matches!(
-            node.take_events()[..],
-            [RaftEvent::MalformedMessage(_)]
-        ));
+        assert_matches!(node.take_events()[..], [RaftEvent::MalformedMessage(_)]);
         assert_eq!(node.raft().log(), &log);
     }
 }
@@ -383,6 +382,6 @@ fn a_message_for_another_node_or_with_an_impossible_term_is_rejected() {
     let misaddressed = node.step(message(MsgHeartbeat, 2, 3, 5));
     assert_eq!(misaddressed, Err(Error::WrongReceiver { to: 3 }));
     let last_term = node.step(message(MsgHeartbeat, 2, 1, u64::MAX));
-    assert!(matches!(last_term, Err(Error::MalformedMessage { .. })));
+    assert_matches!(last_term, Err(Error::MalformedMessage { .. }));
     assert_eq!(node.raft().term(), 0);
 }

@@ -114,7 +114,7 @@ impl Reencode for Rewriter {
 
     /// An alignment is only a hint, which browsers ignore. Without it, more instructions are equal.
     fn mem_arg(&mut self, arg: wasmparser::MemArg) -> Result<MemArg, reencode::Error> {
-        Ok(MemArg { offset: arg.offset, align: 0, memory_index: arg.memory })
+        Ok(MemArg { align: 0, ..reencode::utils::mem_arg(self, arg)? })
     }
 
     fn parse_function_section(

@@ -18,7 +18,7 @@ use crate::{
 
 /// The version of trunk to install. A test checks that `Trunk.toml`, the workflows and the docs
 /// name the same version.
-pub(crate) const TRUNK_VERSION: &str = "0.21.14";
+pub(crate) const TRUNK_VERSION: &str = "0.22.1";
 
 /// The other browsers and the site generators that come from Debian's packages.
 pub(crate) const DEBIAN_PACKAGES: [&str; 6] =
@@ -36,11 +36,11 @@ const NODE_PACKAGES: [&str; 9] = [
     "@docusaurus/core@3.10.2",
     "@docusaurus/plugin-content-pages@3.10.2",
     "@docusaurus/theme-classic@3.10.2",
-    "react@19.2.0",
-    "react-dom@19.2.0",
+    "react@19.3.1",
+    "react-dom@19.3.1",
     "@marp-team/marp-cli@4.5.1",
-    "@types/react@19.3.4",
-    "typescript@5.9.3",
+    "@types/react@19.3.5",
+    "typescript@7.1.2",
 ];
 
 /// Runs the additional steps. Without a `browser`, runs only those that need none.

@@ -92,7 +92,8 @@ fn the_workflow_installs_the_tools_of_the_release_checks() {
 
 #[test]
 fn the_configuration_and_the_docs_name_the_same_version_of_trunk() -> Result<()> {
-    let requirement = format!("trunk-version = \"^{TRUNK_VERSION}\"");
+    let (series, _patch) = TRUNK_VERSION.rsplit_once('.').expect("a version has three parts");
+    let requirement = format!("trunk-version = \">=0.21.14, <={series}\"");
     assert!(read("Trunk.toml").contains(&requirement), "expected {requirement} in Trunk.toml");
     let package = format!("trunk@{TRUNK_VERSION}");
     for file in [user_files::list(root())?, user_files::list(root().join("docs"))?].concat() {

@@ -11,13 +11,13 @@ use crate::{
 };
 
 const PACKAGES: [&str; 4] =
-    ["eslint@9.39.5", "@eslint/js@9.39.5", "globals@16.3.0", "typescript@5.9.3"];
+    ["eslint@10.17.0", "@eslint/js@10.0.1", "globals@17.16.0", "typescript@7.1.2"];
 
 const ESLINT_CONFIG: &str = "eslint.config.mjs";
 
 /// Fails with advice if npm is missing.
 pub(crate) fn ensure_npm() -> Result<()> {
-    ensure!(is_installed(node_program("npm")), "install Node.js 20 or later with npm");
+    ensure!(is_installed(node_program("npm")), "install Node.js 26 or later with npm");
     Ok(())
 }
 

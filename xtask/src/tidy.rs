@@ -214,7 +214,7 @@ fn every_integration_test_file_is_a_module_of_its_binary() {
     for main in sources.iter().filter(|source| source.path.ends_with("/tests/main.rs")) {
         let dir = main.path.trim_end_matches("main.rs");
         for Source { path, .. } in &sources {
-            let name = path.strip_prefix(dir).and_then(|name| name.strip_suffix(".rs"));
+            let name = path.strip_circumfix(dir, ".rs");
             let name = name.filter(|name| *name != "main" && !name.contains('/'));
             if name.is_some_and(|name| !main.text.contains(&format!("mod {name};"))) {
                 undeclared.push(path);

@@ -100,7 +100,7 @@ fn run_worker(shared: &Shared) {
     let is_over = || shared.stop.load(Relaxed) || interrupt::was_interrupted();
     let after = |seed| (seed < shared.options.seeds.end).then(|| seed + 1);
     while !is_over()
-        && let Ok(seed) = shared.next.fetch_update(Relaxed, Relaxed, after)
+        && let Ok(seed) = shared.next.try_update(Relaxed, Relaxed, after)
     {
         play_seed(seed, shared);
         shared.seeds.fetch_add(1, Relaxed);

@@ -125,7 +125,7 @@ mod interrupts {
         lines.find(|line| line.starts_with("interrupted"));
         interrupt(&swarm);
         let code = swarm.0.wait().expect("the process exits").code();
-        assert!(matches!(code, Some(1 | 130)), "{code:?}");
+        std::assert_matches!(code, Some(1 | 130));
         assert!(count_files(&out) >= written);
     }
 }

@@ -1,5 +1,7 @@
 //! Tests of reading logs from archives and compressed files, including truncated and huge ones.
 
+use std::assert_matches;
+
 use crate::support::{read_named, recording, texts};
 use etcd_archive::builders::{File, TarFormat, ZipOptions, gzip, tar, xz, zip};
 use etcd_logs::{Language, Reader, unpack};
@@ -95,7 +97,7 @@ fn reports_a_truncated_archive_and_the_last_file_in_it() {
         let problems = problems(&read_named([("a", archive)]));
         let expected =
             format!("a/{last_file} is the last file read from an archive that was cut off");
-        assert!(matches!(&problems[..], [one] if one.starts_with(&expected)), "{problems:?}");
+        assert_matches!(&problems[..], [one] if one.starts_with(&expected));
     }
 }
 

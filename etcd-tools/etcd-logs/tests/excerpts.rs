@@ -1,5 +1,7 @@
 //! A few pasted lines get an answer, even without a member name, a timestamp or a log level.
 
+use std::assert_matches;
+
 use crate::support::{kinds, read_named};
 use etcd_logs::{Analysis, Certainty, Finding, FindingKind, Language};
 
@@ -271,7 +273,7 @@ fn a_clock_difference_names_a_peer_that_no_other_line_mentions() {
     );
     assert_eq!(headlines(Language::Chinese)[1], "**c3** 的时钟相差 3.0 秒。");
     let notes = notes(&text, Language::English);
-    assert!(matches!(&notes[..], [only] if only.contains("logs of all members")), "{notes:?}");
+    assert_matches!(&notes[..], [only] if only.contains("logs of all members"));
 }
 
 #[test]

@@ -47,10 +47,13 @@ impl Counter {
     fn from_data(data: &[u8]) -> Self {
         let numbers = parse_numbers(data);
         let (value, requests) = numbers.split_first().unwrap_or((&0, &[]));
-        let requests = requests.chunks_exact(2);
+        let (requests, _) = requests.as_chunks();
         Self {
             value: *value,
-            last_requests: requests.map(|pair| (pair[0], pair[1])).collect(),
+            last_requests: requests
+                .iter()
+                .map(|&[client, request]| (client, request))
+                .collect(),
         }
     }
 }

@@ -91,7 +91,7 @@ impl<'a> Instrumenter<'a> {
     fn rewrite_part(&mut self, lines: Lines, rewrite: impl FnOnce(&mut Self)) -> Stmt {
         let outer = std::mem::take(&mut self.conditional);
         rewrite(self);
-        let first_line = lines & lines.wrapping_neg();
+        let first_line = lines.isolate_lowest_one();
         let own = (lines & !self.conditional) | first_line;
         self.conditional = outer | lines;
         parse_quote!(__lines |= #own;)
@@ -276,7 +276,7 @@ impl VisitMut for Instrumenter<'_> {
             // A closure may run after the call has returned, and a constant at compile time.
             Expr::Closure(_) | Expr::Const(_) => {
                 let lines = self.origin.lines(expression);
-                return self.conditional |= lines & !(lines & lines.wrapping_neg());
+                return self.conditional |= lines & !(lines.isolate_lowest_one());
             }
             Expr::Binary(binary) if matches!(binary.op, BinOp::And(_) | BinOp::Or(_)) => {
                 return self.rewrite_short_circuit(binary);

@@ -1,4 +1,6 @@
 //! Tests the proposals that wait while `propc` is nil.
+use std::assert_matches;
+
 use crate::support::*;
 use cluster::event::{BlockReason, Event, NodeEvent};
 use cluster::input::{Input, NetworkInput, NodeInput, Request, RequestId};
@@ -45,10 +47,7 @@ fn a_write_before_the_first_election_commits_after_it() {
         let events = put_x(&mut cluster, 1, "1");
         assert_eq!(block_reason(&events), Some(BlockReason::NoLeader));
         run_until_x_is(&mut cluster, 1..=3, "1");
-        assert!(matches!(
-            outcome(&cluster),
-            Some(RequestOutcome::Answered { .. })
-        ));
+        assert_matches!(outcome(&cluster), Some(RequestOutcome::Answered { .. }));
     }
 }
 
@@ -77,10 +76,7 @@ fn only_the_server_gives_up_together_with_its_client() {
         });
         put_x(&mut cluster, 1, "1");
         run_for(&mut cluster, 5_000);
-        assert!(matches!(
-            outcome(&cluster),
-            Some(RequestOutcome::Unknown { .. })
-        ));
+        assert_matches!(outcome(&cluster), Some(RequestOutcome::Unknown { .. }));
         assert_eq!(
             value(&cluster, 1, "x").is_some(),
             host == HostKind::Raftexample

@@ -9,6 +9,7 @@ use cluster::input::{
 use cluster::kv::Reply;
 use cluster::view::{RequestOutcome, RequestView, Stale};
 use raft_core::NodeId;
+use std::assert_matches;
 use std::sync::Arc;
 
 fn put(key: &str, value: &str) -> Request {
@@ -178,7 +179,7 @@ fn a_read_through_a_node_that_lags_waits_until_it_has_applied_the_index() {
 fn a_request_that_raft_dropped_has_failed() {
     let mut cluster = configured_cluster(5, |config| config.version = SimulatorVersion::V4);
     let events = send_request(&mut cluster, 1, put("x", "1"));
-    assert!(matches!(
+    assert_matches!(
         events[..],
         [
             Event::Client(ClientEvent::RequestSent { .. }),
@@ -186,15 +187,15 @@ fn a_request_that_raft_dropped_has_failed() {
             Event::Node(NodeEvent::Raft { .. }),
             Event::Client(ClientEvent::RequestFailed { .. })
         ]
-    ));
+    );
     let events = send_request(&mut cluster, 2, get("x", ReadMode::Index));
-    assert!(matches!(
+    assert_matches!(
         events[..],
         [
             Event::Client(ClientEvent::RequestSent { .. }),
             Event::Client(ClientEvent::RequestFailed { .. })
         ]
-    ));
+    );
     assert_eq!(cluster.finished_request_count(), 2);
 }
 

@@ -1,5 +1,7 @@
 //! Tests the client that sends steady writes.
 
+use std::assert_matches;
+
 use crate::support::{expect_rejected, run_for, stable_cluster};
 use cluster::event::{ClientEvent, Event};
 use cluster::input::{Input, InputError, NetworkInput, NodeInput, Request, RequestId, Setting};
@@ -98,13 +100,13 @@ fn every_response_of_an_overloaded_cluster_is_checked() {
 fn a_rate_above_the_limit_and_an_unknown_node_are_rejected() {
     let (cluster, _) = stable_cluster(3, 1);
     let error = expect_rejected(&cluster, Input::load(101, None));
-    assert!(matches!(
+    assert_matches!(
         error,
         InputError::OutOfRange {
             allowed: (0, 100),
             ..
         }
-    ));
+    );
     assert_eq!(
         expect_rejected(&cluster, Input::load(5, Some(4))),
         InputError::UnknownNode { node: 4 }

@@ -1,4 +1,6 @@
 //! Tests changing settings while a cluster is running.
+use std::assert_matches;
+
 use crate::support::*;
 use cluster::ClusterError;
 use cluster::event::{Event, LabEvent, LogEvent, SettingEffect::*};
@@ -50,10 +52,10 @@ fn invalid_settings_are_rejected() {
     assert_eq!(number(Setting::MaxInflightMsgs(0)), "inflight");
     assert_eq!(number(tick(None, 0)), "tick");
     assert_eq!(number(fsync(Some(1), (0, 3))), "fsync");
-    assert!(matches!(
+    assert_matches!(
         expect_rejected(&cluster, Input::Set(Setting::LeaseReads(true))),
         InputError::BadSetting(ClusterError::Raft(_))
-    ));
+    );
     let unknown = expect_rejected(&cluster, Input::Set(tick(Some(7), 10)));
     assert_eq!(unknown, InputError::UnknownNode { node: 7 });
 }

@@ -17,8 +17,8 @@ impl std::error::Error for DecodeError {}
 /// Decodes a file, removes byte order marks and converts line endings to line feeds.
 pub fn decode(bytes: Vec<u8>) -> Result<String, DecodeError> {
     let text = match bytes[..] {
-        [0xff, 0xfe, ..] => from_utf16(&bytes, u16::from_le_bytes),
-        [0xfe, 0xff, ..] => from_utf16(&bytes, u16::from_be_bytes),
+        [0xff, 0xfe, ..] => String::from_utf16le(&bytes).ok(),
+        [0xfe, 0xff, ..] => String::from_utf16be(&bytes).ok(),
         // TextEdit saves RTF by default, which is valid UTF-8.
         _ if bytes.contains(&0) || bytes.starts_with(br"{\rtf") => return Err(DecodeError::Binary),
         _ => String::from_utf8(bytes).ok(),
@@ -29,11 +29,6 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, DecodeError> {
     } else {
         text
     })
-}
-
-fn from_utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Option<String> {
-    let (pairs, []) = bytes.as_chunks() else { return None };
-    String::from_utf16(&Vec::from_iter(pairs.iter().copied().map(unit))).ok()
 }
 
 #[cfg(test)]

@@ -17,7 +17,7 @@ pub fn typed_write(text: &str) -> (&str, Option<&str>) {
 pub(super) fn typed_value(text: &str) -> &str {
     let text = text.strip_suffix(SEMICOLONS).unwrap_or(text);
     let unquoted = QUOTES.into_iter().find_map(|(open, close)| {
-        let inner = text.strip_prefix(open)?.strip_suffix(close)?;
+        let inner = text.strip_circumfix(open, close)?;
         (!inner.contains(close)).then_some(inner)
     });
     unquoted.unwrap_or(text)

@@ -29,7 +29,7 @@ pub fn is_derived_from(id: &str, script: &str) -> bool {
 /// editors and version control change. Stored IDs depend on it, so it must stay as it is.
 fn suffix(script: &str) -> String {
     let words = script.split_whitespace();
-    let bytes = words.flat_map(|word| word.bytes().chain([b' ']));
+    let bytes = words.flat_map(|word| word.bytes().chain(*b" "));
     let hash = bytes
         .fold(0x811c_9dc5_u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193));
     format!("-{:06x}", (hash >> 24) ^ (hash & 0xff_ffff))

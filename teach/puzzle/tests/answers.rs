@@ -1,5 +1,7 @@
 //! Compares the solver with known answers: an exhaustive search, and questions from courses.
 
+use std::assert_matches;
+
 use puzzle::{
     Denial, EntryFate, History, MAX_NODES, Puzzle, Reachability, Reason, Round, Solution, Term,
     fates, reachability, solve, votes,
@@ -134,7 +136,7 @@ fn stated_terms_limit_the_history() {
     assert_eq!(electable(&puzzle), [1, 2, 3, 5]);
     assert_eq!(entries(&puzzle, EntryFate::Safe), [(1, 1)]);
     assert_eq!(entries(&puzzle, EntryFate::Undecided), [(2, 2), (2, 3), (3, 2)]);
-    assert!(matches!(reason(&in_term(3, text)), Some(Reason::NoMajority { term: 3, .. })));
+    assert_matches!(reason(&in_term(3, text)), Some(Reason::NoMajority { term: 3, .. }));
 
     let mut puzzle = in_term(1, "1 2 / 1 / 1");
     puzzle.nodes[0].term = Some(2);
@@ -200,7 +202,7 @@ fn puzzles_beyond_the_limits_are_unknown() {
     assert_eq!(reachability(&puzzle), Reachability::Unknown);
     assert_eq!(fates(&puzzle)[0].fate, EntryFate::Unknown);
     let last_term = solve(&Puzzle::from_logs(vec![vec![Term::MAX]; 3]));
-    assert!(matches!(last_term.reachability, Reachability::Reachable(_)));
+    assert_matches!(last_term.reachability, Reachability::Reachable(_));
     assert_eq!(last_term.entries[0].fate, EntryFate::Unknown);
 }
 

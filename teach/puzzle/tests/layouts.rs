@@ -1,4 +1,6 @@
 //! Tests that text around the logs and gaps within them are never misread silently.
+use std::assert_matches;
+
 use puzzle::parse::{Cause, Fault, Reading, Remark, parse, parse_picture};
 use puzzle::report::{self, Language};
 
@@ -261,7 +263,7 @@ fn logs_can_be_part_of_a_sentence() {
     assert_skips("S1 [1, 1, 2], S2 [1, 1] 和 S3 [1]", &[]);
     assert_eq!(read("Server 1 and Server 2: 1 2").0, "Server 1 and Server 2: 1 2");
     // With one log, the words could be its label, and `S1` a mistyped term.
-    assert!(matches!(fault("The log is: S1 1 2"), Fault::Syntax(Cause::NotATerm(_))));
+    assert_matches!(fault("The log is: S1 1 2"), Fault::Syntax(Cause::NotATerm(_)));
 }
 
 #[test]
@@ -281,5 +283,5 @@ fn an_entry_can_have_its_index_and_a_command() {
     }
     // The `t` marks the term, so the other order is not tried.
     let swapped = fault("S1: [2:t1] [2:t2]");
-    assert!(matches!(swapped, Fault::Syntax(Cause::WrongPair { .. })));
+    assert_matches!(swapped, Fault::Syntax(Cause::WrongPair { .. }));
 }

@@ -179,7 +179,7 @@ fn push_plain(segments: &mut RichText, text: String) {
 
 /// Returns `name` if `text` is exactly one placeholder, `%{name}`.
 fn placeholder_name(text: &str) -> Option<&str> {
-    text.strip_prefix("%{")?.strip_suffix('}')
+    text.strip_circumfix("%{", '}')
 }
 
 /// Converts the first character to upper case if it is an ASCII letter.

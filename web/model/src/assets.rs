@@ -59,7 +59,7 @@ fn unfetched_source(lines: Lines) -> Option<String> {
 /// Caches a fetched asset. Returns `false` if its path is unknown, or if it is a translation or
 /// table of texts that cannot be parsed. Scenario scripts are not validated.
 pub fn add(name: &str, text: &str) -> bool {
-    let stem = |prefix: &str, suffix: &str| name.strip_prefix(prefix)?.strip_suffix(suffix);
+    let stem = |prefix: &str, suffix: &str| name.strip_circumfix(prefix, suffix);
     if let Some(tag) = stem("locales/", ".json") {
         return Locale::from_tag(tag).is_some_and(|locale| locale.load_site_file(text));
     }

@@ -277,7 +277,7 @@ fn interval_before(timeline: &Timeline, end: usize) -> Option<Replay> {
 /// Returns the form of a word that [`passes`] compares. The results show entries as `[3–7]` and
 /// `[7]`, whereas the text of a call has `[3..7]` and `[7..7]`.
 pub(super) fn filter(word: &str) -> String {
-    let inside = word.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
+    let inside = word.strip_circumfix('[', ']');
     match inside.map(str::parse::<u64>) {
         Some(Ok(index)) => format!("[{index}..{index}]"),
         _ => word.to_ascii_lowercase().replace(['–', '-'], ".."),

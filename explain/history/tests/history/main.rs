@@ -11,6 +11,7 @@ use narration::format::Depth;
 use narration::i18n::Locale;
 use narration::rich_text::plain;
 use status::Status;
+use std::assert_matches;
 use std::path::Path;
 use timeline::Timeline;
 
@@ -89,7 +90,7 @@ fn a_write_is_decided_while_two_logs_still_hold_it() {
     let mut run = play(SPLIT);
     let history = history(&run, Depth::Etcd);
     let fate = |position| &history.operation(0).verdict_at(position).unwrap().fate;
-    assert!(matches!((fate(460), fate(461)), (Fate::Undecided(_), Fate::Never(_))));
+    assert_matches!((fate(460), fate(461)), (Fate::Undecided(_), Fate::Never(_)));
     run.seek(461);
     for node in [2, 3] {
         assert_eq!(&*run.lab().entries(node, 2..=2)[0].text, "x=1");

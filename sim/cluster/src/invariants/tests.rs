@@ -44,7 +44,7 @@ impl ClusterState for Vec<FakeNode> {
 
     fn entry(&self, node: NodeId, index: Index) -> Option<(Term, &Payload)> {
         let fake = &self[node as usize - 1];
-        let log = Some(&fake.log).filter(|_| index > fake.snapshot)?;
+        let log = (index > fake.snapshot).then_some(&fake.log)?;
         let (term, data) = log.get(index.checked_sub(1)? as usize)?;
         Some((*term, data))
     }

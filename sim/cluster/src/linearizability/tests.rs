@@ -1,5 +1,7 @@
 //! Checks textbook histories, and compares the search with a brute-force one that tries every
 //! order.
+use std::assert_matches;
+
 use super::linearization::apply_write;
 use super::*;
 use crate::input::ReadMode;
@@ -215,7 +217,7 @@ fn too_many_open_writes_suspend_checking_until_none_is_open() {
     let newest = Some(Arc::from("7"));
     search.record_call(21, &get(), &newest);
     let verdict = search.check_reply(21, &read_reply("8"), &newest);
-    assert!(matches!(verdict, Verdict::NotLinearizable { .. }));
+    assert_matches!(verdict, Verdict::NotLinearizable { .. });
 }
 
 #[test]

@@ -1,4 +1,6 @@
 //! Tests that a line does what it says or is an error, and that earlier versions read it as before.
+use std::assert_matches;
+
 use super::*;
 
 fn under_version_4(source: &str) -> String {
@@ -30,7 +32,7 @@ fn a_fault_that_changes_nothing_gets_one_warning() {
     for command in ["partition (1,2)", "stall-disk 1 off", "repeat 3 link 1->2 up"] {
         let remarks = play_ok(&format!("cluster\n{command}")).remarks;
         let texts = Vec::from_iter(remarks.iter().map(ToString::to_string));
-        assert!(matches!(&texts[..], [text] if text.ends_with("changes nothing")), "{texts:?}");
+        assert_matches!(&texts[..], [text] if text.ends_with("changes nothing"));
     }
 }
 

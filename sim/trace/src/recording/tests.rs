@@ -1,4 +1,6 @@
 //! Tests that parse and play small handwritten traces.
+use std::assert_matches;
+
 use super::Recording;
 use cluster::event::{Event, LabEvent, LossReason, NetworkEvent, NodeEvent};
 use cluster::input::Input;
@@ -252,7 +254,7 @@ fn a_finding_is_reported_in_the_step_that_shows_it() {
     recording.apply(&Input::Next);
     assert_eq!(recording.violations(), []);
     let events = recording.apply(&Input::Next);
-    assert!(matches!(events.last(), Some(Event::Lab(LabEvent::Violated { .. }))));
+    assert_matches!(events.last(), Some(Event::Lab(LabEvent::Violated { .. })));
     assert_eq!(recording.violations().len(), 1);
     assert_eq!(recording.findings()[0].position, 2);
 }

@@ -58,7 +58,7 @@ async fn download(app: &App, path: &Path) -> Result<BTreeMap<String, Vec<u8>>> {
         let mut file = archive.by_index(at).expect("the entry is valid");
         let mut content = Vec::new();
         file.read_to_end(&mut content).expect("the entry is valid");
-        files.insert(file.name().to_owned(), content);
+        files.insert(file.name().expect("the name is valid").into_owned(), content);
     }
     Ok(files)
 }

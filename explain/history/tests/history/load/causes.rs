@@ -81,7 +81,7 @@ impl Past {
         let has_been = |test: &dyn Fn(&State) -> bool| so_far.iter().any(test);
         for sentence in text.split_inclusive(". ") {
             let (says, ids) = (|words| sentence.contains(words), numbers(sentence));
-            let mut links = ids.chunks_exact(2).map(|it| (it[0], it[1]));
+            let mut links = ids.as_chunks().0.iter().map(|&[from, to]| (from, to));
             let is_true = if says("slow disk") || says("append thread") {
                 let is_slow = |id: &u64| was(&|it| it.fsyncs[*id as usize - 1] >= 50);
                 ids.iter().all(is_slow) && (!says("the leader") || was(&|it| it.leads(ids[0])))

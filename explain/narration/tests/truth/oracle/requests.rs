@@ -13,7 +13,7 @@ use timeline::lab::Lab;
 pub(crate) fn request_name(text: &str) -> String {
     let modes = [("index", "ReadIndex"), ("lease", "lease"), ("local", "local")];
     let read = modes.iter().find_map(|(mode, name)| {
-        let key = text.strip_prefix("get ")?.strip_suffix(&format!(" read={mode}"))?;
+        let key = text.strip_circumfix("get ", &format!(" read={mode}"))?;
         Some(format!("a {name} read of {key}"))
     });
     read.unwrap_or_else(|| text.to_owned())

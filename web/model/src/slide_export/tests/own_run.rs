@@ -4,6 +4,7 @@ use crate::action::Command;
 use crate::store::base::prefs::Tab;
 use crate::view_model::lecture::drawing::{SlideDrawingVm, slide_drawing};
 use diagram::DiagramVm;
+use std::assert_matches;
 use std::rc::Rc;
 
 const SCRIPT: &str = "cluster nodes=5 seed=1\nrun 2s\nput 3 x=1\nrun 200ms
@@ -84,13 +85,13 @@ fn a_slide_keeps_the_drawing_of_its_tab_on_screen_on_paper_and_in_a_picture() {
         store.reduce(Lecture::OpenSaved(1, index));
         slide_drawing(&store)
     });
-    assert!(matches!(
+    assert_matches!(
         shown,
         [Some(SlideDrawingVm::States(_)), Some(SlideDrawingVm::Inside(_)), None]
-    ));
+    );
     assert_eq!(Vec::from_iter(export(&store).0.into_iter().map(|it| it.drawing)), shown);
     for (page, drawing) in print(&mut store).into_iter().zip(shown) {
-        assert!(matches!(page.content, PageContent::Step { text, .. } if text.drawing == drawing));
+        assert_matches!(page.content, PageContent::Step { text, .. } if text.drawing == drawing);
     }
 }
 

@@ -4,6 +4,8 @@ mod pictures;
 mod random;
 mod storing;
 
+use std::assert_matches;
+
 use super::saved::LectureWrite;
 use super::*;
 use crate::action::{
@@ -123,7 +125,7 @@ fn the_prepared_lectures_have_all_their_slides_in_every_language() {
         let link = LectureLink { path: lecture.name.to_owned(), fragment: String::new() };
         let outline = OpenLecture::new(link, &FetchedSteps::default(), locale).outline;
         assert_eq!(outline.mistakes, []);
-        assert!(matches!(outline.slides[..], [Slide::Title(_), .., Slide::Title(_)]));
+        assert_matches!(outline.slides[..], [Slide::Title(_), .., Slide::Title(_)]);
     }
 }
 

@@ -204,7 +204,7 @@ impl Tree<'_> {
         let name = call_name(call);
         // `node.run` shows no arguments or result, because its channel and its callees already say
         // what it did.
-        let described = Some(call).filter(|_| call.name() != function::node::run);
+        let described = (call.name() != function::node::run).then_some(call);
         CallRowVm {
             call: index,
             depth,

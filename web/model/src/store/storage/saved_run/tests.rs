@@ -1,4 +1,6 @@
 //! Tests saving a run and restoring it after a reload.
+use std::assert_matches;
+
 use super::*;
 use crate::action::{Client, Direction, Run, Study, Time, View};
 use crate::effect::Effect;
@@ -67,7 +69,7 @@ fn only_a_run_with_user_input_is_saved_when_it_is_replaced() {
     store.reduce(Input::Node(1, NodeInput::Crash));
     let expected = Some(text(&store));
     let effects = store.reduce(Run::Reset);
-    assert!(matches!(&effects[..], [Effect::SavePrevious(run)] if run.text == expected));
+    assert_matches!(&effects[..], [Effect::SavePrevious(run)] if run.text == expected);
 }
 
 /// Returns the files of the first lesson.
@@ -87,7 +89,7 @@ fn a_reload_restores_the_card_the_answers_and_the_inputs_of_a_lesson() {
     store.reduce(Input::Node(1, NodeInput::Crash));
     store.reduce(Time::Step);
     let mut after = reloaded(&store);
-    assert!(matches!(after.take_effects()[..], [Effect::FetchLesson(..)]));
+    assert_matches!(after.take_effects()[..], [Effect::FetchLesson(..)]);
     after.reduce(Study::Start(Box::new(lesson())));
     let answers = |store: &Store| {
         let lesson = store.study.lesson.as_ref().expect("a lesson is open");

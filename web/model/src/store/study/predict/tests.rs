@@ -1,3 +1,5 @@
+use std::assert_matches;
+
 use super::{QuestionCard, Reply};
 use crate::action::{Code, Command, Direction, Predict, Run, Select, Shortcut, Study, Time, View};
 use crate::effect::Effect;
@@ -293,7 +295,7 @@ fn a_practice_set_survives_a_reload_and_leaving() {
     assert_eq!(reloaded.activity_result(), store.activity_result());
     assert_eq!(reloaded.question().reply, Some(Reply::Revealed));
     let effects = store.reduce(Study::Leave);
-    assert!(matches!(effects[..], [Effect::SavePrevious(_)]));
+    assert_matches!(effects[..], [Effect::SavePrevious(_)]);
     assert!(store.study.practice.is_none());
     store.reduce(Run::Undo);
     assert_eq!(store.activity_result(), reloaded.activity_result());

@@ -15,6 +15,7 @@ use causes::calls::{Calls, Stride};
 use causes::tables;
 use expect_test::expect;
 use raft_core::calls::{Call, NoteKind};
+use std::assert_matches;
 use std::collections::BTreeSet;
 use test_support::sweep;
 
@@ -350,7 +351,7 @@ fn a_function_has_a_missing_body_until_its_source_is_fetched() {
     let store = at_backoff();
     let unfetched = tables::while_unfetched(|| pane(&store));
     assert_eq!((unfetched.title, unfetched.body), ("MaybeDecrTo", Body::Missing));
-    assert!(matches!(pane(&store).body, Body::Lines(_)));
+    assert_matches!(pane(&store).body, Body::Lines(_));
 }
 
 #[test]

@@ -9,6 +9,7 @@ use crate::view_model::playback::timeline::timeline;
 use causes::evidence::Decision;
 use diagram::fixture::overlaps;
 use predict::{Answer, Misconception};
+use std::assert_matches;
 use std::collections::BTreeSet;
 use test_support::panes::LEAST_QUESTION_PANE;
 use test_support::sweep;
@@ -45,7 +46,7 @@ fn every_misconception_is_named_in_both_languages_with_both_answers_and_a_lesson
             };
             assert!(sentences.insert(diagnosis.text()) && !diagnosis.text().is_empty());
             let number = format!("lesson={:02}-", store.question().question.lesson());
-            assert!(matches!(rule.link(), Some(Inline::Link { to, .. }) if to.contains(&number)));
+            assert_matches!(rule.link(), Some(Inline::Link { to, .. }) if to.contains(&number));
             assert!(!format!("{vm:?}").contains("%{"), "{vm:?}");
         }
     }

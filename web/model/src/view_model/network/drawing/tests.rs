@@ -1,3 +1,5 @@
+use std::assert_matches;
+
 use crate::action::{Command, LinkChoice, Panel, Select, Time, View};
 use crate::store::Store;
 use crate::store::base::prefs::{Depth, Prefs, Tab};
@@ -25,14 +27,14 @@ fn side_letters(store: &Store) -> String {
 fn the_tab_has_the_selected_message_or_link_and_otherwise_the_newest_rows() {
     let mut store = free_play(&[]);
     assert_eq!(store.screen().network_place(), Some(NetworkPlace::Tab));
-    assert!(matches!(list(&store), ListVm::Recent(_)));
+    assert_matches!(list(&store), ListVm::Recent(_));
     store.reduce(Select::NextMessage);
-    assert!(matches!(list(&store), ListVm::Messages(it) if it.shown.is_some()));
+    assert_matches!(list(&store), ListVm::Messages(it) if it.shown.is_some());
     store.reduce(Select::ClickLink(2, 4));
-    assert!(matches!(list(&store), ListVm::Links(it) if it.directions[0].label == "n2 → n4"));
+    assert_matches!(list(&store), ListVm::Links(it) if it.directions[0].label == "n2 → n4");
     store.reduce(View::Escape);
-    assert!(matches!(list(&store), ListVm::Recent(_)));
-    assert!(matches!(list(&free_play(&[("tab", "message")])), ListVm::Messages(_)));
+    assert_matches!(list(&store), ListVm::Recent(_));
+    assert_matches!(list(&free_play(&[("tab", "message")])), ListVm::Messages(_));
 }
 
 #[test]
@@ -85,7 +87,7 @@ fn a_link_whose_node_has_gone_gives_way_to_one_that_exists() {
     store.reduce(Select::Link(LinkChoice::Between(6, 1)));
     store.reduce(Time::Seek(before));
     assert_eq!(store.screen().tab(), Tab::Network);
-    assert!(matches!(list(&store), ListVm::Links(it) if it.directions.len() == 2));
+    assert_matches!(list(&store), ListVm::Links(it) if it.directions.len() == 2);
 }
 
 #[test]

@@ -1,3 +1,5 @@
+use std::assert_matches;
+
 use super::*;
 use crate::action::{Client, Run, Select, View};
 use crate::i18n::Locale;
@@ -113,7 +115,7 @@ fn many_followers_are_listed() {
     assert_eq!(list_lines(&[2, 4, 5, 6, 7], ", "), ["n2, n4–n7"]);
     assert_eq!(list_lines(&[2, 3, 5, 7, 9], ", "), ["n2, n3, n5, n7", "n9"]);
     let store = Store::with_options(&[("nodes", "7"), ("depth", "etcd")]);
-    assert!(matches!(diagram(&store).states[1].followers, FollowersVm::List { .. }));
+    assert_matches!(diagram(&store).states[1].followers, FollowersVm::List { .. });
 }
 
 #[test]
