@@ -45,6 +45,10 @@ export interface Options {
   /** The `state` of an earlier result, to resume from. If it is set, even to `''`, the browser stores no progress. */
   state?: string;
   depth?: 'etcd' | 'paper';
+  /** The diagram of the main pane. `storage` implies the etcd view. */
+  diagram?: 'logs' | 'storage' | 'backoff' | 'network';
+  /** The nodes that the diagram draws in full, such as `1,3`. */
+  'focus-nodes'?: string;
   /** The tab to open. The default is the tab of `call` or `field`, if one is set. */
   tab?: 'network' | 'history' | 'calls' | 'message' | 'progress' | 'node' | 'quorum' | 'clients' | 'chart' | 'safety';
   /** The call to select: `MaybeDecrTo`, or `send:2` for the second call of `send` in the step. */

@@ -31,7 +31,6 @@ use crate::host::api::{self, ApiError, Call};
 use crate::host::events::HostEvents;
 use crate::traffic_feed::TrafficFeed;
 use autosave::Autosave;
-use diagram::DiagramVm;
 use gloo_events::EventListener;
 use handout::Handout;
 use js_sys::Function;
@@ -42,7 +41,7 @@ use model::store::Store;
 use model::store::base::options::Options;
 use model::store::base::prefs::{Motion, Prefs};
 use model::store::storage::{progress, saved_runs};
-use model::view_model::log_diagram::log_diagram;
+use model::view_model::main_pane::{MainPaneVm, main_pane};
 use model::view_model::page::header;
 use model::{assets, keyboard};
 use pending_fetch::PendingFetch;
@@ -50,7 +49,6 @@ use redraw_throttle::RedrawThrottle;
 use slide_export::{Job, SlideExport};
 use staged_redraw::StagedRedraw;
 use std::pin::pin;
-use std::rc::Rc;
 use std::task::{self, Waker};
 use wasm_bindgen::JsValue;
 use yew::html::Scope;
@@ -259,7 +257,7 @@ impl Component for App {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let prepared = self.staged_redraw.take_page();
-        let page = prepared.unwrap_or_else(|| self.render(ctx, Rc::new(self.logs()), self.redraw));
+        let page = prepared.unwrap_or_else(|| self.render(ctx, self.diagram(), self.redraw));
         let (job, is_print) = (self.slide_job.as_ref(), self.store.view.slides.is_print);
         html! {
             <>
@@ -319,9 +317,9 @@ impl App {
         })
     }
 
-    /// Lays out the logs pane for the current step.
-    fn logs(&self) -> DiagramVm {
-        log_diagram(&self.store, self.printed_logs.unwrap_or(self.store.view.sizes.logs))
+    /// Lays out the main pane for the current step.
+    fn diagram(&self) -> MainPaneVm {
+        main_pane(&self.store, self.printed_logs.unwrap_or(self.store.view.sizes.logs))
     }
 
     /// The speaker window copies the diagram right after a redraw, so it has to be complete.
@@ -332,10 +330,10 @@ impl App {
         }
     }
 
-    /// Renders the app around `logs`.
-    fn render(&self, ctx: &Context<Self>, logs: Rc<DiagramVm>, redraw: Redraw) -> Html {
+    /// Renders the app around `diagram`.
+    fn render(&self, ctx: &Context<Self>, diagram: MainPaneVm, redraw: Redraw) -> Html {
         let dropped = ctx.link().callback(Msg::Dropped);
-        layout::render(&self.store, logs, redraw, &self.dispatch, &self.root, dropped)
+        layout::render(&self.store, diagram, redraw, &self.dispatch, &self.root, dropped)
     }
 
     /// Applies an action and performs its effects, and returns whether to redraw. If the action

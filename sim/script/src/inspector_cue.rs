@@ -62,11 +62,16 @@ pub fn inspector_cues(source: &str, run: &Run) -> Vec<InspectorCue> {
     SubjectCues::read(source, run).inspector
 }
 
-/// A `look` command with `show`, `hide` or `since`. It applies to the next card.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// A `look` command with `diagram`, `focus-nodes`, `show`, `hide` or `since`. It applies to the next
+/// card.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DiagramCue {
     /// The 1-based line of the command.
     pub line: usize,
+    /// The name of the diagram.
+    pub diagram: Option<&'static str>,
+    /// The nodes of `focus-nodes`.
+    pub focus: Vec<NodeId>,
     /// The words of `show`.
     pub shown: Vec<&'static str>,
     /// The words of `hide`.
@@ -158,7 +163,8 @@ mod tests {
         let source = format!("{ELECTED}mark a\nlook show=(votes) hide=(timers,stored) since=a");
         let run = crate::play(&source, &OpenOptions::default()).expect("the script runs");
         let (shown, hidden) = (vec!["votes"], vec!["timers", "stored"]);
-        let expected = DiagramCue { line: 5, shown, hidden, since: Some("a".into()) };
+        let expected =
+            DiagramCue { line: 5, shown, hidden, since: Some("a".into()), ..DiagramCue::default() };
         assert_eq!(diagram_cues(&source, &run), [expected]);
     }
 

@@ -18,6 +18,7 @@ use crate::store::run::faults::partition::Side;
 use crate::store::run::selection::SourcePicture;
 use crate::store::storage::saved_run::SavedRun;
 use crate::store::study::lesson_progress::LessonProgress;
+use crate::subject::Diagram;
 use causes::calls::SourceTarget;
 use causes::route::Stop;
 use causes::why::Watch;
@@ -140,8 +141,14 @@ pub enum Select {
     Hover(Option<Hover>),
     /// Shows as many entries of this fold as fit, until the position changes.
     Expand(RangeInclusive<u64>),
-    /// Opens this node's log into `unstable`, `Storage` and WAL, or closes it again.
-    ToggleStorage(u64),
+    /// Chooses the diagram of the main pane.
+    Diagram(Diagram),
+    /// Adds this node to the diagram's focus, or removes it.
+    ToggleFocus(u64),
+    /// The same for the selected node.
+    ToggleFocusOfSelected,
+    /// Shows the probes of Backoff up to the one with this number. `None` shows all.
+    Probe(Option<usize>),
     /// Selects the follower whose Progress is shown in detail.
     Follower(Option<u64>),
     /// Pins the Node tab to this node. With `None`, the tab shows the node that acted in each step.

@@ -137,6 +137,7 @@ fn source_bindings() -> Vec<Binding> {
 fn node_bindings() -> Vec<Binding> {
     vec![
         bind(keys::KEYS_SELECT, &DIGITS, Select::Digit(0)),
+        bind(keys::KEYS_FOCUS, &["@"], Select::ToggleFocusOfSelected),
         bind(keys::KEYS_PROPOSE, &["p"], Client::ProposeDraft),
         bind(keys::KEYS_VALUE, &["i"], View::FocusProposal),
         bind(keys::KEYS_CRASH, &["c"], Command::OnSelected(Shortcut::Crash)),
@@ -240,6 +241,7 @@ pub fn is_applicable(store: &Store, action: &Action) -> bool {
         Action::View(View::Open(Panel::SlideList)) => {
             return store.lectures.open.is_some() || offers.lecture.lists_cards;
         }
+        Action::Select(Select::ToggleFocusOfSelected) => return offers.actions.chooses_diagram,
         Action::Lecture(Lecture::Add(_)) => return offers.lecture.has_saved_lectures,
         Action::Time(Time::Clicker(direction)) if leaves_clicker_to_host(store, *direction) => {
             return false;

@@ -4,7 +4,7 @@ mod tests;
 
 use course::lesson::{Block, Inline};
 use diagram::subject::MESSAGE_FIELDS;
-pub use diagram::subject::{Layer, Layers, Subject};
+pub use diagram::subject::{Diagram, Layer, Layers, Subject};
 
 /// Returns the subject of a Predict question. If `is_answered`, it includes the entry that explains
 /// the answer.

@@ -72,7 +72,7 @@ impl App {
             changed && self.redraw_throttle.should_redraw(revision, has_turn)
         };
         if is_due {
-            self.staged_redraw.start(self.logs());
+            self.staged_redraw.start(self.diagram());
         }
         is_ready && !is_due
     }

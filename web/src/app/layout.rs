@@ -8,6 +8,7 @@ mod card_pane;
 mod embedded;
 mod footer;
 mod lecture;
+mod main_pane;
 mod network;
 mod panels;
 mod presentation;
@@ -18,10 +19,6 @@ mod source;
 mod toolbar;
 
 use crate::components::inspect::field_row;
-use crate::components::inspect::inside;
-use crate::components::log_diagram;
-use crate::components::log_diagram::legend::LegendLink;
-use crate::components::log_diagram::marker_actions::MarkerActions;
 use crate::components::menu::puzzle;
 use crate::components::page::live_region::LiveRegion;
 use crate::components::page::restore_progress::restore_progress;
@@ -30,14 +27,13 @@ use crate::components::toolbar::node_menu::{self, NodeMenu};
 use crate::components::toolbar::{node, undo};
 use crate::components::widgets::button::{Button, on_click};
 use crate::components::widgets::deferred::{Part, Redraw};
-use crate::components::widgets::focus::{Reveal, RevealLane, RevealTarget};
+use crate::components::widgets::focus::{Reveal, RevealTarget};
 use crate::components::widgets::handlers::filter_map_event;
 use crate::components::widgets::measured::Measured;
 use crate::components::widgets::memo::memo;
 use crate::components::widgets::props::Props;
 use crate::effects::dropped::Dropped;
 use crate::effects::{self};
-use diagram::DiagramVm;
 use model::action::{Action, Panel, Study, View};
 use model::i18n::{Locale, keys};
 use model::mode::{Offers, PageLayout};
@@ -46,9 +42,8 @@ use model::store::base::prefs::Depth;
 use model::store::screen::network::NetworkPlace;
 use model::store::screen::sizes::MeasuredPane;
 use model::view_model;
-use model::view_model::inspect::inside::InsideVm;
-use model::view_model::inspect::progress::states::told_follower;
 use model::view_model::learn::lesson::{self, CardVm};
+use model::view_model::main_pane::MainPaneVm;
 use model::view_model::narration::NarrationVm;
 use model::view_model::page::announcement;
 use std::rc::Rc;
@@ -59,7 +54,7 @@ use yew::prelude::*;
 struct Layout<'a> {
     store: &'a Store,
     offers: Offers,
-    logs: Rc<DiagramVm>,
+    diagram: MainPaneVm,
     network_place: Option<NetworkPlace>,
     narration: Rc<NarrationVm>,
     card: Option<Rc<CardVm>>,
@@ -69,10 +64,10 @@ struct Layout<'a> {
     redraw: Redraw,
 }
 
-/// Renders the whole app. `logs` must belong to the current step of `store`.
+/// Renders the whole app. `diagram` must belong to the current step of `store`.
 pub(crate) fn render(
     store: &Store,
-    logs: Rc<DiagramVm>,
+    diagram: MainPaneVm,
     redraw: Redraw,
     dispatch: &Callback<Action>,
     root: &NodeRef,
@@ -82,7 +77,7 @@ pub(crate) fn render(
     let layout = Layout {
         store,
         offers: store.offers(),
-        logs,
+        diagram,
         network_place: store.screen().network_place(),
         narration: Rc::new(view_model::narration::narration(
             store.scene(),
@@ -155,6 +150,7 @@ impl Layout<'_> {
             "raftglass",
             self.has_slide_column().then_some("has-slide-column"),
             self.has_top_bar().then_some("has-top-bar"),
+            self.has_diagram_bar().then_some("has-diagram-bar"),
             view.prefs.large_text.then_some("big"),
             self.has_card_below().then_some("card-below"),
             view.prefs.ignores_characters.then_some("no-character-keys"),
@@ -182,7 +178,8 @@ impl Layout<'_> {
     /// Returns the number of nodes that the style sheets make room for. It includes the nodes that
     /// start later in the run, so that the logs keep their height from step to step.
     fn lane_count(&self) -> usize {
-        self.store.run.timeline.chronicle().nodes().count().max(self.logs.lanes.len())
+        let drawn = self.diagram.lanes().map_or(0, |it| it.lanes.len());
+        self.store.run.timeline.chronicle().nodes().count().max(drawn)
     }
 
     /// Returns whether a panel is open. An embedded card shows the selected message as one.
@@ -308,7 +305,8 @@ impl Layout<'_> {
             <section {class} aria-label={self.store.text(keys::APP_LOGS)}>
                 if has_toolbar { { self.toolbar() } }
                 { self.impossible_logs_warning() }
-                { self.logs() }
+                { self.diagram_bar() }
+                { self.main_pane() }
                 { self.node_actions() }
                 { self.pane_under_diagram() }
             </section>
@@ -329,44 +327,6 @@ impl Layout<'_> {
     fn is_on_goal_card(&self) -> bool {
         let lesson = self.store.study.lesson.as_ref();
         lesson.is_some_and(|lesson| lesson.is_on_goal_card())
-    }
-
-    /// Renders the logs pane.
-    fn logs(&self) -> Html {
-        if let Some(vm) = self.inside_in_place_of_logs() {
-            return html! {
-                <Measured pane={MeasuredPane::Logs} class="logs-pane has-inside" scrolls={false} dispatch={self.dispatch.clone()}>
-                    <div class="logs">{ memo(self.props(vm), inside::drawing) }</div>
-                </Measured>
-            };
-        }
-        html! {
-            <Measured pane={MeasuredPane::Logs} class="logs-pane" scrolls={self.logs.scrolls} dispatch={self.dispatch.clone()}>
-                { self.redraw.part(Part::State, memo((self.shared_props(&self.logs), self.redraw), |(props, redraw)| log_diagram::pane(props, *redraw))) }
-                if let Some(area) = self.logs.legend_link { <LegendLink ..self.props((area, self.logs.scale)) /> }
-                if let Some(vm) = view_model::network::messages::marker_actions(self.store, &self.logs) { <MarkerActions ..self.props(vm) /> }
-                if self.logs.scrolls { <RevealLane nodes={self.lanes_to_reveal()} height={self.store.view.sizes.logs.height} /> }
-            </Measured>
-        }
-    }
-
-    fn inside_in_place_of_logs(&self) -> Option<InsideVm> {
-        view_model::inspect::inside::in_place_of_logs(
-            self.store.scene(),
-            self.store.screen(),
-            &self.store.playback,
-        )
-    }
-
-    /// Returns the nodes of the card, the follower of a caption, or else those of the sentence.
-    fn lanes_to_reveal(&self) -> Vec<u64> {
-        if self.card.is_some() {
-            self.logs.subjects.clone()
-        } else if self.has_only_caption() {
-            Vec::from_iter(told_follower(self.store.scene(), &self.store.selection))
-        } else {
-            self.narration.nodes.clone()
-        }
     }
 
     /// Renders the row of the field that the card names.
@@ -423,10 +383,7 @@ mod tests {
                         store.view.prefs.tabs.choose(tab);
                         let _ = render(
                             &store,
-                            Rc::new(view_model::log_diagram::log_diagram(
-                                &store,
-                                store.view.sizes.logs,
-                            )),
+                            view_model::main_pane::main_pane(&store, store.view.sizes.logs),
                             Redraw::AtOnce,
                             &Callback::noop(),
                             &NodeRef::default(),

@@ -1,13 +1,12 @@
-//! Prepares a redraw during playback over several animation frames: one lays out the logs, the next
+//! Prepares a redraw during playback over several animation frames: one lays out the diagram, the next
 //! builds the rest of the page, and only the third changes the DOM.
 
-use diagram::DiagramVm;
+use model::view_model::main_pane::MainPaneVm;
 use std::cell::RefCell;
-use std::rc::Rc;
 use yew::Html;
 
 enum Stage {
-    Logs(Rc<DiagramVm>),
+    Diagram(MainPaneVm),
     Page(Html),
 }
 
@@ -16,17 +15,17 @@ enum Stage {
 pub(crate) struct StagedRedraw(RefCell<Option<Stage>>);
 
 impl StagedRedraw {
-    /// Starts a redraw with the logs that this frame has laid out. It replaces an unfinished one.
-    pub(crate) fn start(&self, logs: DiagramVm) {
-        self.0.replace(Some(Stage::Logs(Rc::new(logs))));
+    /// Starts a redraw with the diagram that this frame has laid out. It replaces an unfinished one.
+    pub(crate) fn start(&self, diagram: MainPaneVm) {
+        self.0.replace(Some(Stage::Diagram(diagram)));
     }
 
     /// Does the work of the next frame, and returns whether that frame should show the page. Call
-    /// this before the store advances, so that `render` sees the same step as the logs.
-    pub(crate) fn advance(&self, render: impl FnOnce(Rc<DiagramVm>) -> Html) -> bool {
+    /// this before the store advances, so that `render` sees the same step as the diagram.
+    pub(crate) fn advance(&self, render: impl FnOnce(MainPaneVm) -> Html) -> bool {
         let (page, is_ready) = match self.0.take() {
             None => return false,
-            Some(Stage::Logs(logs)) => (render(logs), false),
+            Some(Stage::Diagram(diagram)) => (render(diagram), false),
             Some(Stage::Page(page)) => (page, true),
         };
         self.0.replace(Some(Stage::Page(page)));
@@ -41,7 +40,7 @@ impl StagedRedraw {
     /// Ends the redraw, and returns the page if it has been built.
     pub(crate) fn take_page(&self) -> Option<Html> {
         match self.0.take()? {
-            Stage::Logs(_) => None,
+            Stage::Diagram(_) => None,
             Stage::Page(page) => Some(page),
         }
     }
@@ -56,11 +55,11 @@ impl StagedRedraw {
 mod tests {
     use super::*;
     use model::store::Store;
-    use model::view_model::log_diagram::log_diagram;
+    use model::view_model::main_pane::main_pane;
 
     fn started() -> StagedRedraw {
         let (redraw, store) = (StagedRedraw::default(), Store::fresh());
-        redraw.start(log_diagram(&store, store.view.sizes.logs));
+        redraw.start(main_pane(&store, store.view.sizes.logs));
         redraw
     }
 

@@ -15,7 +15,7 @@ async fn logs_markup(run: &Timeline) -> String {
     let vm =
         diagram::from_context(&DiagramContext::of_run(run), diagram::PaneSize::new(756.0, 640.0));
     markup(vm, |props| {
-        super::log_diagram::pane(props, crate::components::widgets::deferred::Redraw::AtOnce)
+        super::log_diagram::pane(props, None, crate::components::widgets::deferred::Redraw::AtOnce)
     })
     .await
 }

@@ -1,6 +1,7 @@
 //! The logs pane: a ruler, a lane for each node, what spans the lanes, and a table for screen
 //! readers.
 pub(crate) mod drawing;
+mod focus_sign;
 pub(crate) mod hatches;
 mod lane;
 pub(crate) mod legend;
@@ -17,8 +18,10 @@ use crate::components::widgets::props::Props;
 use crate::components::widgets::px::px;
 use diagram::{DiagramVm, Drawing, LaneVm, Point, Rect, RingVm};
 use drawing::{Canvas, canvas, svg};
+use focus_sign::FocusSign;
 use message_layer::MessageLayer;
 use model::action::{Action, Select, Time};
+use model::view_model::main_pane::FocusVm;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -26,7 +29,7 @@ use yew::prelude::*;
 
 /// Renders the logs pane. One handler of each kind serves all marks, because a handler for each
 /// would have to be replaced in every redraw.
-pub(crate) fn pane(props: &Props<DiagramVm>, redraw: Redraw) -> Html {
+pub(crate) fn pane(props: &Props<DiagramVm>, focus: Option<&FocusVm>, redraw: Redraw) -> Html {
     let (vm, dispatch) = (&props.vm, &props.dispatch);
     let tab_stop_row = vm.lanes.iter().position(|lane| lane.head.is_selected).unwrap_or(0);
     let timers = Timers {
@@ -44,7 +47,7 @@ pub(crate) fn pane(props: &Props<DiagramVm>, redraw: Redraw) -> Html {
             <div class="logs__field">
                 <div class="logs__lanes" role="listbox" aria-label={vm.text.nodes.caption.clone()} onkeydown={filter_map_event(dispatch, on_selection_key)}>
                     for (row, lane) in vm.lanes.iter().enumerate() {
-                        { keyed(lane.head.node, lane::LaneProps { lane: lane.clone(), is_tab_stop: row == tab_stop_row, dispatch: dispatch.clone() }, lane::lane) }
+                        { keyed(lane.head.node, lane::LaneProps { lane: lane.clone(), is_tab_stop: row == tab_stop_row, sign: focus.map(|it| FocusSign::of(lane, it, props.locale)), dispatch: dispatch.clone() }, lane::lane) }
                     }
                 </div>
                 { redraw.part(Part::Overlay, html! { <>{ memo(vm.overlay.clone(), overlay) }{ memo(timers, rings) }</> }) }

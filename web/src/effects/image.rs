@@ -154,7 +154,7 @@ pub(super) fn find_all(root: &Element, selector: &str) -> Vec<Element> {
 /// Returns the visible parts of the logs and of the network diagram, and the SVG that defines the
 /// hatch patterns for unpersisted entries, although it has no size.
 fn find_diagrams(root: &Element) -> Vec<Element> {
-    let mut diagrams = find_all(root, ".logs svg, .ring svg, .chart-pane svg");
+    let mut diagrams = find_all(root, ".logs svg:not(.focus-sign svg), .ring svg, .chart-pane svg");
     diagrams.retain(|svg| {
         Frame::of(svg).width > 0.0 || svg.query_selector("pattern").is_ok_and(|it| it.is_some())
     });

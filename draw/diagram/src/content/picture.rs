@@ -212,7 +212,7 @@ fn nodes_to_reveal(context: &DiagramContext, focus: &Focus) -> Vec<NodeId> {
     let both = focus.nodes.iter().filter(|node| mentioned.contains(node));
     context
         .subject
-        .opened
+        .focus
         .iter()
         .chain(both)
         .chain(mentioned)

@@ -68,7 +68,7 @@ pub(super) fn is_opened(context: &DiagramContext, node: &NodeView) -> bool {
             && !context.run.storage(node).stale.is_empty()
     };
     context.is_etcd_view()
-        && (context.subject.opened.contains(&node.id) || is_open_by_itself())
+        && (context.subject.opened().contains(&node.id) || is_open_by_itself())
         && context.run.places(node.id).is_some()
 }
 

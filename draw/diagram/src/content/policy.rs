@@ -52,7 +52,7 @@ impl Policy {
 /// In Predict, the layout of a repair would reveal a rejection. The user can also ask for other
 /// lanes or columns.
 fn may_fix_layout(context: &DiagramContext) -> bool {
-    let is_chosen = !context.subject.opened.is_empty()
+    let is_chosen = !context.subject.focus.is_empty()
         || context.selection.expanded.is_some()
         || context.selection.shown_nodes.is_some();
     context.lesson.disclosure.forecasts && !is_chosen

@@ -102,6 +102,36 @@ impl FromIterator<Layer> for Layers {
     }
 }
 
+/// The picture in the main pane.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Diagram {
+    #[default]
+    Logs,
+    /// `unstable`, `Storage` and the WAL of a few nodes.
+    Storage,
+    /// One follower's backoff under each probe strategy.
+    Backoff,
+    Network,
+}
+
+impl Diagram {
+    pub const ALL: [Self; 4] = [Self::Logs, Self::Storage, Self::Backoff, Self::Network];
+
+    /// Returns the name that options, scripts and stored data use.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Logs => "logs",
+            Self::Storage => "storage",
+            Self::Backoff => "backoff",
+            Self::Network => "network",
+        }
+    }
+
+    pub fn from_name(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|diagram| diagram.as_str() == name)
+    }
+}
+
 /// What the diagram must show.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Subject {
@@ -113,8 +143,10 @@ pub struct Subject {
     pub mentioned: Vec<NodeId>,
     /// The nodes that keep their lanes while the others become thin lines. `None` means all.
     pub featured: Option<Vec<NodeId>>,
-    /// The nodes whose lanes are opened into three rows.
-    pub opened: Vec<NodeId>,
+    pub diagram: Diagram,
+    /// The nodes to which the user or an author has limited the diagram. Without any, the diagram
+    /// chooses its own.
+    pub focus: Vec<NodeId>,
     pub indexes: Vec<Index>,
     /// The indexes at which the entry's command matters, and not only its position.
     pub entries: Vec<Index>,
@@ -145,6 +177,11 @@ impl Subject {
             }
         }
         subject
+    }
+
+    /// Returns the nodes whose lanes are opened into three rows.
+    pub(crate) fn opened(&self) -> &[NodeId] {
+        if self.diagram == Diagram::Storage { &self.focus } else { &[] }
     }
 
     pub fn add_nodes(&mut self, nodes: impl IntoIterator<Item = NodeId>) {

@@ -49,7 +49,7 @@ pub(super) fn bystanders(
     };
     // Opened lanes need the height, so they keep only the featured nodes too. A message's route
     // can still end at a thin line.
-    if context.subject.opened.is_empty() && !has_fixed_lanes(context) {
+    if context.subject.focus.is_empty() && !has_fixed_lanes(context) {
         // A card is about its evidence, but a Predict question is only about its message.
         if context.lesson.asked_message.is_none() {
             kept.extend(context.run.evidence.nodes());

@@ -18,7 +18,8 @@ const OVERTAKEN: &str = "cluster nodes=5 seed=35 clock=off\ncampaign 1\nstabiliz
 
 fn opened(run: &Timeline, node: u64) -> DiagramContext<'_> {
     let mut context = DiagramContext::of_run(run);
-    context.subject.opened = vec![node];
+    context.subject.diagram = crate::subject::Diagram::Storage;
+    context.subject.focus = vec![node];
     context.subject.featured = Some(vec![node]);
     context
 }

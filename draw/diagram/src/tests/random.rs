@@ -344,7 +344,10 @@ fn play_on_with_long_logs(
         context.narrated.is_step = true;
         match rng.below(5) {
             0 => context.depth = Depth::Paper,
-            1 => context.subject.opened = context.narrated.nodes.clone(),
+            1 => {
+                context.subject.diagram = crate::subject::Diagram::Storage;
+                context.subject.focus = context.narrated.nodes.clone();
+            }
             2 => {
                 context.selection.expanded = Some(1..=1 + rng.below(run.chronicle().longest_log()))
             }

@@ -18,6 +18,9 @@ const TABS: &[&str] = &[
     "safety", NO_TAB,
 ];
 
+/// The name of a diagram, which is also a word of `show`.
+const STORAGE: &str = "storage";
+const DIAGRAMS: &[&str] = &["logs", STORAGE, "backoff", "network"];
 /// The evidence that `show` can add to a card, and that `hide` can remove.
 const EVIDENCE: [&str; 12] = [
     "votes",
@@ -31,7 +34,7 @@ const EVIDENCE: [&str; 12] = [
     "message",
     "overlap",
     "example",
-    "storage",
+    STORAGE,
 ];
 
 /// The layers of the diagram and the controls that `hide` can hold back until a `show`.
@@ -59,6 +62,12 @@ pub(super) const LOOK: &[ArgSpec] = &[
     named("follower", ArgType::Node, "none")
         .describe("shows the selected node's `Progress` for this follower"),
     named("index", ArgType::Number("an index"), "none").describe("the log index to select"),
+    named("diagram", ArgType::Keyword(DIAGRAMS), "`logs`").describe(
+        "the diagram of the next card, or the one in which a script opens; `show=(storage)` means \
+         `diagram=storage`",
+    ),
+    named("focus-nodes", ArgType::Nodes, "chosen by the diagram")
+        .describe("the nodes that this diagram draws in full"),
     named("tab", ArgType::Keyword(TABS), "no tab").describe(
         "the inspector tab to show under the diagram; `none` shows no tab, call or field",
     ),
@@ -119,17 +128,27 @@ pub(super) fn compile_look(args: &Args<'_>) -> ParseResult<Command> {
     Ok(Command::Look { selection, inspector, diagram, subject })
 }
 
-/// Builds the cue for the arguments `show`, `hide` and `since`, if any of them is given.
+/// Builds the cue for the arguments `diagram`, `focus-nodes`, `show`, `hide` and `since`, if any of
+/// them is given.
 fn compile_diagram_cue(args: &Args<'_>) -> ParseResult<Option<DiagramCue>> {
     let words = [&LAYERS[..], &EVIDENCE].concat();
-    let (shown, hidden) =
+    let (mut shown, hidden) =
         (compile_words(args, "show", &words)?, compile_words(args, "hide", &words)?);
+    let diagram = match (args.keyword("diagram"), shown.contains(&STORAGE)) {
+        (None | Some(STORAGE), true) => Some(STORAGE),
+        (Some(_), true) => return Err(args.invalid("diagram", "`storage`, which `show` has")),
+        (diagram, false) => {
+            shown.extend(diagram.filter(|name| *name == STORAGE));
+            diagram
+        }
+    };
+    let focus = args.nodes("focus-nodes");
     if hidden.iter().any(|word| shown.contains(word)) {
         return Err(args.invalid("hide", "words that `show` does not have"));
     }
     let since = args.has("since").then(|| args.text("since"));
-    let is_given = !shown.is_empty() || !hidden.is_empty() || since.is_some();
-    Ok(is_given.then_some(DiagramCue { line: 0, shown, hidden, since }))
+    let cue = DiagramCue { line: 0, diagram, focus, shown, hidden, since };
+    Ok((cue != DiagramCue::default()).then_some(cue))
 }
 
 /// Returns the words of an argument, each of which must be one of `known`.

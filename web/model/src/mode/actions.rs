@@ -20,6 +20,8 @@ pub struct ActionOffers {
     /// Whether a toolbar above the logs has the actions on the selected node. Otherwise they appear
     /// in a bar when the user selects a node.
     pub has_toolbar: bool,
+    /// Whether the user can choose the diagram and its focus. A card has those of its author.
+    pub chooses_diagram: bool,
     /// Whether the ruler has a link to the legend. A card has a button for it instead.
     pub has_legend_link: bool,
     /// Whether the bar of node actions appears even before the user has selected a node.
@@ -93,6 +95,8 @@ impl ActionOffers {
                 && !mode.is_studying()
                 && !(is_presenting && mode.slide.is_some()),
             has_toolbar,
+            chooses_diagram: options.shows(Pane::Logs)
+                && (has_toolbar || mode.embeds_run() && options.controls == Controls::Full),
             has_legend_link: has_toolbar && !is_presenting && !mode.is_studying(),
             keeps_node_bar: has_panels
                 && mode.surface.is_embedded()

@@ -90,6 +90,8 @@ pub struct PageOffers {
     pub has_explanation: bool,
     /// Whether a presentation has the toolbar and the controls of free play.
     pub has_top_bar: bool,
+    /// Whether that toolbar has a button for each diagram, and not a list of them.
+    pub has_wide_switch: bool,
     /// Whether the narration has room for a lettered line about each part of a backoff.
     pub has_lettered_backoff: bool,
     /// Whether the side panel can be resized.
@@ -156,6 +158,7 @@ impl PageOffers {
                 && options.shows(Pane::Explain)
                 && options.controls != Controls::Mini,
             has_top_bar: mode.presents_free_play(),
+            has_wide_switch: size.fits(Part::SwitchInToolbar),
             has_lettered_backoff: surface == Surface::App && !size.is_small(),
             has_splitter: !size.is_small(),
             scrolls_to_changes: size.has_one_column(),

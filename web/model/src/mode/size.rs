@@ -16,8 +16,11 @@ const MIN_SHORT_WIDTH: f64 = 620.0;
 const MIN_FIXED_HEIGHT: f64 = 330.0;
 /// The least width at which the header and the playback bar need no extra rows.
 const MIN_FIXED_WIDTH: f64 = 340.0;
-/// The width that a presentation's toolbar needs for the header's controls and for *Network*.
+/// The width that a presentation's toolbar needs for the header's controls and for the list of
+/// diagrams.
 const PRESENTATION_CONTROLS_WIDTH: f64 = 395.0;
+/// How much more it needs for the buttons of the diagrams.
+const SWITCH_BUTTONS_WIDTH: f64 = 90.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum SizeClass {
@@ -37,6 +40,8 @@ pub(super) enum SizeClass {
 #[derive(Clone, Copy)]
 pub(super) enum Part {
     WideSpacing,
+    /// The buttons of the four diagrams in the toolbar of a presentation.
+    SwitchInToolbar,
     NetworkBesideLogs,
     SourceBesideDiagram,
     /// A presentation or an embed beside the slide list.
@@ -135,6 +140,7 @@ impl PageSize {
         let is_short = self.class == SizeClass::Short;
         match part {
             Part::WideSpacing => page.width > 1100.0,
+            Part::SwitchInToolbar => page.width / type_scale >= 1270.0,
             Part::NetworkBesideLogs => page.width >= 740.0,
             Part::SourceBesideDiagram => page.width >= 1000.0 && !is_short,
             Part::SlideBesideList => page.width >= 1000.0 && !self.is_small(),
@@ -177,7 +183,11 @@ impl PageSize {
             Surface::Embed | Surface::EmbeddedPresentation => page.width / type_scale,
             Surface::App | Surface::Presentation if self.has_one_column() => 0.0,
             Surface::App => logs_width / toolbar_scale,
-            Surface::Presentation => page.width / type_scale - PRESENTATION_CONTROLS_WIDTH,
+            Surface::Presentation => {
+                let buttons =
+                    if self.fits(Part::SwitchInToolbar) { SWITCH_BUTTONS_WIDTH } else { 0.0 };
+                page.width / type_scale - PRESENTATION_CONTROLS_WIDTH - buttons
+            }
         }
     }
 }

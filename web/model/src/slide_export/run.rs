@@ -45,6 +45,7 @@ impl RunSlides {
         }
         copy.run = RunState::new(store.run.setup.clone(), timeline);
         copy.run.user.demonstrations.clone_from(&store.run.user.demonstrations);
+        copy.selection.diagram = Some(store.screen().diagram());
         copy.view.presentation = Presentation { presenting: true, ..store.view.presentation };
         copy.reduce(Time::Seek(*part.start()));
         let warning = puzzle::warning(store.scene(), &store.study, &store.view);

@@ -20,6 +20,10 @@ use crate::view_model::share::slides::{LineStyle, form};
 use activity::lecture::Slide;
 use diagram::Role;
 
+fn lanes(picture: &SlideVm) -> &diagram::DiagramVm {
+    picture.diagram.as_ref().and_then(|it| it.lanes()).expect("the picture has lanes")
+}
+
 fn export(store: &Store) -> (Vec<SlideVm>, Status) {
     export_with(store, lesson_in)
 }
@@ -98,14 +102,7 @@ fn no_picture_says_that_a_node_has_an_entry_that_it_has_discarded() {
     store.reduce(View::Slides(SlidesAction::EverySentence(true)));
     let (pictures, _) = export(&store);
     let mut claims = pictures.iter().filter(|it| it.caption.contains("n1 and n2 still have it"));
-    let position = claims
-        .next_back()
-        .expect("the caption is shown")
-        .logs
-        .as_ref()
-        .expect("it has logs")
-        .timing
-        .position;
+    let position = lanes(claims.next_back().expect("the caption is shown")).timing.position;
     store.reduce(Time::Seek(position));
     assert!([1, 2].iter().all(|id| &*store.lab().entries(*id, 2..=2)[0].text == "x=1"));
 }
@@ -150,7 +147,7 @@ fn a_long_run_stops_at_the_limit_and_can_be_continued() {
         panic!("{status:?}");
     };
     choose(&mut store, &next.to_string(), "");
-    assert_ne!(export(&store).0[0].logs, pictures[MAX_PICTURES - 1].logs);
+    assert_ne!(export(&store).0[0].diagram, pictures[MAX_PICTURES - 1].diagram);
 }
 
 #[test]
@@ -180,9 +177,7 @@ fn a_lesson_exports_only_the_steps_that_its_cards_have_reached() {
     store.reduce(Study::Start(Box::new(files)));
     assert!(store.position() < store.run.timeline.len());
     let (pictures, _) = export(&store);
-    let is_reached = |picture: &SlideVm| {
-        picture.logs.as_ref().expect("it has logs").timing.position <= store.position()
-    };
+    let is_reached = |picture: &SlideVm| lanes(picture).timing.position <= store.position();
     assert!(pictures.iter().all(is_reached));
 }
 
@@ -369,11 +364,12 @@ fn the_pages_and_the_pictures_of_a_lesson_have_the_same_large_diagrams() {
     let pages = print(&mut store);
     assert!(pages.len() > 10 && pages.len() == pictures.len());
     for (page, picture) in pages.into_iter().zip(pictures) {
-        let PageContent::Step { logs, text, .. } = page.content else {
+        let PageContent::Step { diagram, text, .. } = page.content else {
             panic!("the lecture has only cards");
         };
+        let logs = diagram.lanes().expect("the cards have lanes");
         assert!(logs.scale >= diagram::Scale(150) && !logs.scrolls, "{}", text.title);
-        assert!(picture.logs.is_some_and(|it| it.lanes == logs.lanes), "{}", text.title);
+        assert!(lanes(&picture).lanes == logs.lanes, "{}", text.title);
     }
 }
 
@@ -390,7 +386,7 @@ fn a_card_about_the_ready_loop_keeps_its_drawing_on_paper_and_in_a_picture() {
             _ => None,
         };
         assert_eq!([printed.as_deref(), picture.inside.as_deref()], [shown.as_ref(); 2]);
-        has_drawing.push(picture.logs.is_none());
+        has_drawing.push(picture.diagram.is_none());
     }
     assert_eq!(has_drawing, [true, false, true]);
 }
@@ -400,7 +396,8 @@ fn a_card_about_the_ready_loop_keeps_its_drawing_on_paper_and_in_a_picture() {
 fn unprinted_commands(store: &mut Store) -> (usize, Vec<String>) {
     let (mut named, mut missing) = (0, Vec::new());
     for (index, page) in print(store).into_iter().enumerate() {
-        let PageContent::Step { text, logs, .. } = page.content else { continue };
+        let PageContent::Step { text, diagram, .. } = page.content else { continue };
+        let Some(logs) = diagram.lanes() else { continue };
         store.show_slide(index);
         let lab = store.lab();
         let entries = lab.nodes().into_iter();

@@ -2,6 +2,7 @@
 //! and the catalogue of built-in lessons and scenarios.
 
 pub mod catalogue;
+pub mod diagram_choice;
 pub mod digest;
 pub mod lines;
 pub mod notice;

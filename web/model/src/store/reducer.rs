@@ -2,6 +2,7 @@
 //! several parts, for example to open another run.
 
 mod choices;
+mod diagram;
 mod examples;
 pub(super) mod history;
 mod inspector;

@@ -4,6 +4,7 @@
 mod capture;
 pub(super) mod choices;
 pub(super) mod current_mode;
+mod diagram;
 pub mod illustration;
 mod inside;
 pub mod network;
@@ -274,7 +275,7 @@ impl<'a> Screen<'a> {
     }
 
     /// Returns the view (Paper or etcd): the one that the slide, lesson or practice set needs, else
-    /// the etcd view if the `panes` option selects the Progress pane, else the preferred one.
+    /// the etcd view for the Progress pane and for Storage, else the preferred one.
     pub fn depth(&self) -> Depth {
         if let Some(practice) = &self.study.practice {
             return practice.set.view;
@@ -286,6 +287,7 @@ impl<'a> Screen<'a> {
             Some(lesson) => lesson.depth(),
             // The Paper view has nothing to show in the Progress pane.
             None if self.offers.page.has_progress_pane => Depth::Etcd,
+            None if self.has_chosen_storage() => Depth::Etcd,
             None => self.view.prefs.depth,
         }
     }

@@ -192,7 +192,10 @@ fn live_context(store: &Store) -> DiagramContext<'_> {
     if lesson.mode == Mode::FreePlay || is_beside_source(store) {
         subject.featured = None;
     }
-    subject.opened.extend(&store.selection.opened);
+    let choice = store.screen().diagram();
+    (subject.diagram, subject.focus) = (choice.diagram, choice.focus);
+    // A node of the focus can join the cluster at a later step.
+    subject.focus.retain(|node| store.run.node(*node).is_some());
     crate::subject::add_commands(&mut subject, &super::lecture::own_words(store));
     DiagramContext {
         run: run_context(store, lesson.mode),

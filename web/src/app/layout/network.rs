@@ -3,12 +3,10 @@
 use super::Layout;
 use crate::components::network;
 use crate::components::network::drawing::NetworkDiagram;
-use crate::components::widgets::button::on_click;
 use crate::components::widgets::deferred::Part;
 use crate::components::widgets::measured::Measured;
 use crate::components::widgets::memo::memo;
-use model::action::{Panel, View};
-use model::i18n::keys;
+use model::action::Panel;
 use model::store::base::prefs::Tab;
 use model::store::screen::network::NetworkPlace;
 use model::store::screen::sizes::MeasuredPane;
@@ -20,6 +18,7 @@ impl Layout<'_> {
     /// would rebuild the logs beside it.
     pub(super) fn network_in(&self, place: NetworkPlace) -> Html {
         let class = match place {
+            NetworkPlace::Main => return self.main_pane(),
             NetworkPlace::Pane => "ring-pane network-pane",
             NetworkPlace::BesideLogs => "ring-pane is-beside-logs",
             NetworkPlace::Panel => "ring-pane is-in-panel",
@@ -31,7 +30,7 @@ impl Layout<'_> {
         html! {
             if self.network_place == Some(place) {
                 <Measured pane={MeasuredPane::NetworkDiagram} {class} dispatch={self.dispatch.clone()}>
-                    if let Some(vm) = &self.logs.network {
+                    if let Some(vm) = self.diagram.lanes().and_then(|it| it.network.as_ref()) {
                         { self.redraw.part(Part::Network, html! { <NetworkDiagram ..self.shared_props(vm) /> }) }
                     }
                 </Measured>
@@ -59,14 +58,5 @@ impl Layout<'_> {
             .then(|| vm::toolbar::partition::partition(scene, &selection.partition));
         let links = scene.accepts_input.then(|| self.props(vm::network::links(scene, selection)));
         network::panel(&self.props(editor), self.network_in(NetworkPlace::Panel), links)
-    }
-
-    /// Renders the presenter's button that shows and hides the network.
-    pub(super) fn network_toggle(&self) -> Html {
-        let is_on = self.network_place == Some(NetworkPlace::BesideLogs);
-        html! {
-            <button type="button" class="button network-toggle" data-name="toggle-network" aria-pressed={is_on.to_string()} aria-keyshortcuts="0"
-                onclick={on_click(self.dispatch, View::ToggleNetwork)}>{ self.store.text(keys::APP_NETWORK) }</button>
-        }
     }
 }

@@ -6,12 +6,12 @@ use crate::components::history::chart;
 use crate::components::inspect::progress;
 use crate::components::learn::lesson::LessonCard;
 use crate::components::lecture::presenter_controls::PresenterControls;
-use crate::components::narration;
 use crate::components::page::header::{node_count, view_switch};
 use crate::components::playback::controls::{predict_toggle, speed};
 use crate::components::widgets::button::{Button, on_click};
 use crate::components::widgets::deferred::Part;
 use crate::components::widgets::memo::memo;
+use crate::components::{main_pane, narration};
 use model::action::{Client, Command, View};
 use model::i18n::keys;
 use model::store::base::prefs::Tab;
@@ -73,15 +73,20 @@ impl Layout<'_> {
         let store = self.store;
         let header = self.props(header::header(store.scene(), &store.study, &store.view));
         let is_small = self.offers.actions.is_toolbar_tight;
+        let switch = if self.offers.page.has_wide_switch {
+            main_pane::switch
+        } else {
+            main_pane::compact_switch
+        };
         let screen = store.screen();
         let has_chart = screen.presents_chart()
             || self.offers.page.keeps_tab_drawing && screen.has_steady_writes();
         html! {
             <div class={classes!("sheet-bar", "top-bar", is_small.then_some("is-small"))} role="group" aria-label={store.text(keys::PRESENT_CONTROLS)}>
+                { memo(self.props(view_model::main_pane::switch(store)), switch) }
                 { node_count(&header) }
                 { self.actions() }
                 { for self.predict() }
-                if self.offers.page.presented_network.is_some() { { self.network_toggle() } }
                 if has_chart { { self.chart_toggle() } }
                 { view_switch(&header) }
                 { self.exit().render(self.dispatch) }

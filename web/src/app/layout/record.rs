@@ -113,7 +113,14 @@ async fn shown(store: &Store, logs: &Rc<DiagramVm>) -> BTreeSet<String> {
     // The diagram has the place of this link only in a mode that offers it.
     let legend_link = store.offers().actions.has_legend_link.then(Default::default);
     let logs = Rc::new(DiagramVm { legend_link, ..DiagramVm::clone(logs) });
-    let html = render(store, logs, Redraw::AtOnce, &dispatch, &root, Callback::noop());
+    let html = render(
+        store,
+        model::view_model::main_pane::MainPaneVm::Lanes(logs),
+        Redraw::AtOnce,
+        &dispatch,
+        &root,
+        Callback::noop(),
+    );
     let markup = markup(html).await;
     let classes = attribute_values(&markup, "class")[0].split(' ').map(|it| format!(".{it}"));
     let names = attribute_values(&markup, "data-name").into_iter().map(|name| {

@@ -85,7 +85,7 @@ impl Layout<'_> {
             return None;
         }
         let (scene, run) = (self.store.scene(), &self.store.run);
-        let heading = vm::inspect::why::heading(scene, &self.logs)?;
+        let heading = vm::inspect::why::heading(scene, self.diagram.lanes().map(|it| &**it))?;
         let answer = run.panels.why.as_ref();
         let causes =
             answer.map(|it| memo(self.props(vm::inspect::why::why(scene, it)), why::causes));

@@ -30,7 +30,7 @@ impl Layout<'_> {
                         { self.source_sentence() }
                         <section class={classes!("sheet", has_inside.then_some("has-inside"))} aria-label={store.text(keys::APP_LOGS)}>
                             { self.picture_switch() }
-                            { self.logs() }
+                            { self.main_pane() }
                         </section>
                     </div>
                     <div class="source-bar">{ self.source_tools(true) }if !self.offers.page.has_source_tools { { self.close_button() } }</div>

@@ -1,5 +1,6 @@
 //! A lane: the ground that selects its node, and the marks over it.
 use super::drawing::{Canvas, canvas, rect, svg};
+use super::focus_sign::FocusSign;
 use crate::components::widgets::button::on_click;
 use crate::components::widgets::handlers::on_hover;
 use diagram::{Ground, LaneVm, Rect};
@@ -15,12 +16,16 @@ pub(super) struct LaneProps {
     pub lane: Rc<LaneVm>,
     /// Whether the Tab key stops here. The arrow keys reach the other lanes.
     pub is_tab_stop: bool,
+    /// `None` if the focus cannot be changed.
+    pub sign: Option<FocusSign>,
     pub dispatch: Callback<Action>,
 }
 
 /// Renders a lane as an option in the list of nodes.
-pub(super) fn lane(LaneProps { lane, is_tab_stop, dispatch }: &LaneProps) -> Html {
+pub(super) fn lane(LaneProps { lane, is_tab_stop, sign, dispatch }: &LaneProps) -> Html {
     let (head, node) = (&lane.head, lane.head.node);
+    let opens = *sign == Some(FocusSign::ThinLine { opens: true });
+    let click = if opens { Select::ToggleFocus(node) } else { Select::ClickNode(node) };
     let ground = match head.ground {
         Ground::Plain => None,
         Ground::Tinted => Some("is-tinted"),
@@ -41,12 +46,13 @@ pub(super) fn lane(LaneProps { lane, is_tab_stop, dispatch }: &LaneProps) -> Htm
     html! {
         <div class={classes!("lane", head.role.class(), ground, head.is_selected.then_some("is-selected"), head.is_thin.then_some("is-thin"))} data-lane={node.to_string()}>
             <div role="option" tabindex={if *is_tab_stop { "0" } else { "-1" }} class="lane__head" aria-selected={head.is_selected.to_string()} title={head.title.clone()}
-                data-node={node.to_string()} onclick={on_click(dispatch, Select::ClickNode(node))}
+                data-node={node.to_string()} onclick={on_click(dispatch, click)}
                 onpointerenter={on_hover(dispatch, Some(Hover::Node(node)))} onpointerleave={on_hover(dispatch, None)}>
                 { canvas("", around_disc, grounds) }
                 <span class="hidden">{ &head.summary }</span>
             </div>
             { svg("lane__log", &lane.drawing) }
+            { for sign.iter().map(|sign| sign.render(node, dispatch)) }
         </div>
     }
 }

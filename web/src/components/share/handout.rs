@@ -3,9 +3,7 @@ use crate::components::inspect::inside::inside;
 use crate::components::lecture::slide_drawing::slide_drawing;
 use crate::components::lecture::slide_text::slide_text;
 use crate::components::lecture::title_slide;
-use crate::components::log_diagram;
-use crate::components::widgets::deferred::Redraw;
-use crate::components::widgets::props::Props;
+use crate::components::main_pane;
 use model::i18n::Locale;
 use model::view_model::share::handout::{PageContent, PageVm, SlideTextVm};
 use yew::prelude::*;
@@ -22,13 +20,10 @@ pub(crate) fn page(vm: &PageVm) -> Html {
             Some("etcd-view"),
             step(text, vm.locale, inside(drawing, vm.locale, &Callback::noop())),
         ),
-        PageContent::Step { text, logs, is_etcd_view } => {
-            let logs = Props { vm: logs.clone(), locale: vm.locale, dispatch: Callback::noop() };
-            (
-                is_etcd_view.then_some("etcd-view"),
-                step(text, vm.locale, log_diagram::pane(&logs, Redraw::AtOnce)),
-            )
-        }
+        PageContent::Step { text, diagram, is_etcd_view } => (
+            is_etcd_view.then_some("etcd-view"),
+            step(text, vm.locale, main_pane::still(diagram, vm.locale)),
+        ),
     };
     html! {
         <div class={classes!("raftglass", "presenting", class)} data-theme="light" lang={vm.locale.lang()}>

@@ -1,11 +1,10 @@
 //! The export of slides: the forms, and the stage on which a picture is drawn.
 use crate::components::inspect::inside;
 use crate::components::lecture::slide_drawing::slide_drawing;
-use crate::components::log_diagram;
+use crate::components::main_pane;
 use crate::components::network::drawing::NetworkDiagram;
 use crate::components::playback;
 use crate::components::widgets::button::Button;
-use crate::components::widgets::deferred::Redraw;
 use crate::components::widgets::props::Props;
 use crate::components::widgets::segmented_control::segmented_control;
 use model::action::{Action, View};
@@ -99,7 +98,7 @@ pub(crate) fn stage(vm: &SlideVm, root: &NodeRef) -> Html {
             <div ref={root} class={classes!("raftglass", "presenting", etcd_view)} data-theme={vm.prefs.theme.as_str()} lang={vm.prefs.locale.lang()}>
                 <div class="slide-diagrams">
                     if let Some(network) = &vm.network { <NetworkDiagram ..props.with_vm(network) /> }
-                    { for vm.logs.iter().map(|logs| log_diagram::pane(&props.with_vm(logs), Redraw::AtOnce)) }
+                    { for vm.diagram.iter().map(|diagram| main_pane::still(diagram, vm.prefs.locale)) }
                 </div>
                 { for vm.inside.iter().map(|drawing| inside::drawing(&props.with_vm(drawing))) }
                 { for vm.drawing.iter().map(|drawing| slide_drawing(drawing, vm.prefs.locale)) }

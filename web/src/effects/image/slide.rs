@@ -16,7 +16,7 @@ pub(crate) fn slide(root: &Element, vm: &SlideVm) -> Option<SvgImage> {
     let style = |property| computed_style(&window, root, property);
     let line_color = style("border-top-color");
     let mut content = String::new();
-    if vm.logs.is_some() {
+    if vm.diagram.is_some() {
         content = logs(&window, root, vm.logs_size)?;
     }
     for drawing in find_all(root, ":scope > .inside svg") {

@@ -24,7 +24,7 @@ fn own_run() -> Store {
 fn printed_logs(store: &mut Store) -> Vec<Rc<DiagramVm>> {
     store.reduce(Lecture::OpenSaved(1, 0));
     let logs = |page: PageVm| match page.content {
-        PageContent::Step { logs, .. } => logs,
+        PageContent::Step { diagram, .. } => diagram.lanes().expect("the slide has lanes").clone(),
         _ => panic!("the lecture has only steps"),
     };
     print(store).into_iter().map(logs).collect()

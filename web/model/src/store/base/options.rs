@@ -14,22 +14,43 @@ use crate::typed::shorten;
 use activity::lecture::LectureLink;
 use activity::{PracticeLink, ResultLink};
 use course::link::Link;
+use diagram::subject::Diagram;
 use predict::Kinds;
 use raft_core::ProbeStrategy;
 use script::CallSelector;
 use script::library::{DEFAULT_NODES, DEFAULT_SEED};
 use values::{
     invalid_choice, locale_tags, misspelling_notice, notice_args, option_error, parse_bool,
-    parse_fraction, parse_link, parse_nodes, parse_path, parse_predict, practice_notice,
-    speed_exponent,
+    parse_diagram, parse_focus, parse_fraction, parse_link, parse_nodes, parse_path, parse_predict,
+    practice_notice, speed_exponent,
 };
 
 /// The documented option names, used to suggest a correction for a misspelled one. `tab`, `call`
 /// and `field` are left out, because they resemble parameters that other sites add, such as `tag`.
-const NAMES: [&str; 21] = [
-    "nodes", "seed", "scenario", "probe", "theme", "locale", "depth", "speed", "lesson", "src",
-    "link", "mark", "step", "panes", "controls", "readonly", "autoplay", "path", "present",
-    "predict", "practice",
+const NAMES: [&str; 23] = [
+    "nodes",
+    "seed",
+    "scenario",
+    "probe",
+    "theme",
+    "locale",
+    "depth",
+    "speed",
+    "lesson",
+    "src",
+    "link",
+    "mark",
+    "step",
+    "panes",
+    "controls",
+    "readonly",
+    "autoplay",
+    "path",
+    "present",
+    "predict",
+    "practice",
+    "diagram",
+    "focus-nodes",
 ];
 /// The documented options with which the page still opens on the start page.
 const START_PAGE_OPTIONS: [&str; 3] = ["locale", "theme", "predict"];
@@ -71,6 +92,13 @@ impl Inspection {
         let implied = implied.or(self.field.as_ref().map(|_| Tab::Node));
         self.tab.or(implied)
     }
+}
+
+/// The options `diagram` and `focus-nodes`.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct DiagramOptions {
+    pub diagram: Option<Diagram>,
+    pub focus: Option<Vec<u64>>,
 }
 
 /// The options of one app instance, from URL parameters or element attributes.
@@ -117,6 +145,7 @@ pub struct Options {
     pub skipped_questions: usize,
     pub start: Option<Start>,
     pub inspection: Inspection,
+    pub picture: DiagramOptions,
     pub embed: EmbedOptions,
     pub autoplay: bool,
     /// Whether the app opens in presentation mode.
@@ -160,6 +189,7 @@ impl Default for Options {
             skipped_questions: 0,
             start: None,
             inspection: Inspection::default(),
+            picture: DiagramOptions::default(),
             embed: EmbedOptions::default(),
             autoplay: false,
             presenting: false,
@@ -291,6 +321,8 @@ impl Options {
                 self.start = Some(Start::Step(step));
             }
             "tab" | "call" | "field" => self.set_inspection(name, value)?,
+            "diagram" => self.picture.diagram = parse_diagram(value)?,
+            "focus-nodes" => self.picture.focus = parse_focus(value)?,
             "panes" => self.set_panes(value)?,
             "controls" => self.set_controls(value)?,
             "readonly" => self.embed.readonly = parse_bool(name, value)?,

@@ -9,7 +9,8 @@ pub struct PendingStart {
     /// The position or card that the options ask for.
     pub(in crate::store) start: Option<Start>,
     pub(in crate::store) autoplay: bool,
-    /// Whether to apply the options `tab`, `call` and `field`. They apply only to the first run.
+    /// Whether to apply the options that choose the diagram, its focus, the tab, the call and the
+    /// field. They apply only to the first run.
     pub(in crate::store) opens_inspection: bool,
     /// Whether a presentation may jump to its first mark. This is false if the link has a position
     /// or the options select a call.

@@ -142,7 +142,6 @@ impl<'a> StoredView<'a> {
         }
         let selection = Selection::read(Lines(&self.0.join("\n")));
         let exists = |id: &u64| context.run.nodes.iter().any(|node| node.id == *id);
-        context.subject.opened.extend(selection.opened.into_iter().filter(exists));
         context.selection.message = context.selection.message.or(selection.message);
         if !has_selected_node {
             let node = selection.node.filter(exists);

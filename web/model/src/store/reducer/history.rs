@@ -6,6 +6,7 @@ use crate::action::{Direction, Lecture, Run};
 use crate::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
+use crate::store::base::diagram_choice::DiagramChoice;
 use crate::store::base::notice::Offer;
 use crate::store::run::RunState;
 use crate::store::run::undo::action_name::ActionName;
@@ -194,7 +195,9 @@ impl Store {
             (self.selection.node, self.selection.has_acted) = (stashed.selected_node, true);
         }
         self.selection.source.is_open = false;
-        self.selection.opened.clear();
+        // The diagram stays, but its focus and its probe were about the other run.
+        self.selection.diagram =
+            self.selection.diagram.take().map(|it| DiagramChoice::of(it.diagram));
         self.view.prefs.tabs.follow_run();
         self.player().show_position();
         self.refresh_comparison();

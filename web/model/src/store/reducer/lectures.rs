@@ -63,6 +63,7 @@ impl Store {
         self.run.user.demonstrations = Demonstrations::read(Lines(&text));
         self.run.panels.chart_period = choices.chart_period;
         self.selection.follower = choices.selection.follower;
+        self.selection.diagram = choices.selection.diagram;
         if choices.has_stopped_stream {
             self.playback.stop_stream(&self.run);
         }

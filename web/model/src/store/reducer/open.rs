@@ -373,6 +373,9 @@ impl Store {
                 self.view.close_panel_for_new_run();
                 let has_ignored_questions = setup.notes.has_questions && !is_step;
                 self.replace_run(setup, timeline);
+                if self.run.setup.notes.diagram.is_some() || is_step {
+                    self.selection.diagram = self.run.setup.notes.diagram.clone();
+                }
                 // The clicker presents these marks, instead of returning to an earlier lesson.
                 if !is_step && self.run.awaits_presentation() {
                     self.study.path_position = None;

@@ -1,9 +1,8 @@
 //! Passes each action to the part of the store that handles it.
 
-use crate::action::{Action, Command, Lecture, Panel, StartAction, View};
+use crate::action::{Action, Command, Lecture, Panel, View};
 use crate::effect::Effect;
 use crate::store::Store;
-use crate::store::base::prefs::Tab;
 use crate::store::lectures::SlideMove;
 
 impl Store {
@@ -58,8 +57,8 @@ impl Store {
                 client.reduce(&mut commands, action);
             }
             Action::Command(Command::Start(_)) if !self.screen().has_start_actions() => {}
-            Action::Command(command @ Command::Start(StartAction::FollowProposal)) => {
-                self.view.prefs.tabs.choose(Tab::Network);
+            Action::Command(command @ Command::Start(demonstration)) => {
+                self.prepare_demonstration(demonstration);
                 self.commands().reduce(command)
             }
             Action::Command(command @ (Command::Load(_) | Command::ToggleRandomFaults)) => {

@@ -10,18 +10,7 @@ impl Store {
             Select::Node(Some(node)) if self.study.asks_for_node() => {
                 self.study.pick_node(&self.run, &mut self.view.notices, node);
             }
-            Select::Node(node) => {
-                let existing = node.filter(|id| self.run.node(*id).is_some());
-                if existing.is_some() {
-                    self.view.notices.expire();
-                }
-                // The first click on the leader highlights it, even though the app had already
-                // selected it.
-                self.selection.is_user_selected = true;
-                self.selection.has_acted = false;
-                self.selection.node = existing;
-                self.selection.keep_link_at_node(&self.run);
-            }
+            Select::Node(node) => self.select_node(node),
             Select::ClickNode(node) if self.screen().edits_partition() => {
                 self.selection.partition.switch_side(node);
             }
@@ -65,11 +54,14 @@ impl Store {
             Select::ClickLink(a, b) => self.show_link_controls(LinkChoice::Between(a, b)),
             Select::Hover(hover) => self.selection.hovered = hover,
             Select::Expand(range) => self.selection.expanded = Some(range),
-            Select::ToggleStorage(node) => {
-                if !self.selection.opened.remove(&node) {
-                    self.selection.opened.insert(node);
+            Select::Diagram(diagram) => self.choose_diagram(diagram),
+            Select::ToggleFocus(node) => self.toggle_focus(node),
+            Select::ToggleFocusOfSelected => {
+                if let Some(node) = self.selection.node {
+                    self.toggle_focus(node);
                 }
             }
+            Select::Probe(probe) => self.diagram_choice().probe = probe,
             Select::Follower(follower) => self.selection.follower = follower,
             Select::Inspect(node) => {
                 self.selection.inspect_node(&self.run, self.study.lesson.is_some(), node);
@@ -79,6 +71,19 @@ impl Store {
             Select::ToggleSide(node, side) => self.selection.partition.toggle(node, side),
             Select::OneWay(is_one_way) => self.selection.partition.is_one_way = is_one_way,
         }
+    }
+
+    pub(super) fn select_node(&mut self, node: Option<u64>) {
+        let existing = node.filter(|id| self.run.node(*id).is_some());
+        if existing.is_some() {
+            self.view.notices.expire();
+        }
+        // The first click on the leader highlights it, even though the app had already
+        // selected it.
+        self.selection.is_user_selected = true;
+        self.selection.has_acted = false;
+        self.selection.node = existing;
+        self.selection.keep_link_at_node(&self.run);
     }
 
     fn choose_link(&mut self, choice: LinkChoice) {

@@ -39,6 +39,7 @@ impl Store {
         self.select_for_toolbar(None);
         self.read_choices(Lines(&pending.screen));
         if pending.opens_inspection {
+            self.apply_diagram_options(self.view.requested_picture.clone());
             self.open_inspection(self.view.requested_inspection.clone());
         }
         self.select_for_toolbar(self.selection.node);
@@ -120,7 +121,7 @@ impl Store {
 
     /// Applies new options from the host page. If `is_new_run` is set, replaces the whole store,
     /// including the undo history, but keeps the lesson progress and the measured sizes. Otherwise
-    /// changes only the appearance, the speed and the inspected tab, call and field.
+    /// changes only the appearance, the speed, the diagram and the inspected tab, call and field.
     pub(super) fn set_options(&mut self, options: Options, is_new_run: bool) {
         let stored = self.view.prefs_without_options();
         if !is_new_run {
@@ -130,6 +131,11 @@ impl Store {
             if self.view.requested_inspection != options.inspection {
                 self.view.requested_inspection = options.inspection;
                 self.open_inspection(self.view.requested_inspection.clone());
+            }
+            if self.view.requested_picture != options.picture {
+                self.view.requested_picture = options.picture.clone();
+                self.selection.diagram = None;
+                self.apply_diagram_options(options.picture);
             }
             return;
         }

@@ -6,10 +6,11 @@ use crate::i18n::keys;
 use crate::mode::{PresentedNetwork, SourceLayout};
 use crate::store::Store;
 use crate::store::base::notice::NoticeKind;
-use crate::store::base::prefs::Tab;
+use crate::store::base::prefs::{Depth, Tab};
 use crate::store::run::faults::partition::PartitionDraft;
 use crate::store::screen::sizes::PanelWidth;
 use crate::store::screen::slides::{SlidesAction, Status};
+use crate::subject::Diagram;
 
 impl Store {
     pub(super) fn reduce_view(&mut self, view: View) {
@@ -26,6 +27,9 @@ impl Store {
                 let is_changed = std::mem::replace(&mut state.prefs.depth, depth) != depth;
                 if is_changed && !self.selection.source.is_open {
                     state.prefs.avoid_calls_in_paper_view();
+                }
+                if depth == Depth::Paper && self.screen().diagram().diagram == Diagram::Storage {
+                    self.choose_diagram(Diagram::Logs);
                 }
             }
             View::StepSize(stop) => (state.prefs.stop, state.has_chosen_step_size) = (stop, true),

@@ -7,12 +7,12 @@ mod stored;
 
 use super::RunState;
 use crate::action::{Hover, LinkChoice};
+use crate::store::base::diagram_choice::DiagramChoice;
 use crate::store::run::faults::partition::PartitionDraft;
 use cluster::view::NodeView;
 use diagram::Point;
 use fields::FieldSelection;
 use raft_core::StateType;
-use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 /// What the user has selected or is pointing at.
@@ -32,9 +32,9 @@ pub struct Selection {
     pub menu: Option<Point>,
     /// The collapsed range of entries that the user has expanded.
     pub expanded: Option<RangeInclusive<u64>>,
-    /// The nodes whose lanes the user has opened, to show rows for `unstable`, `Storage` and the
-    /// WAL.
-    pub opened: BTreeSet<u64>,
+    /// The diagram that the user, a link or a slide has chosen. Without a choice, a card has its
+    /// own diagram, and any other run has Logs.
+    pub diagram: Option<DiagramChoice>,
     /// The follower whose Progress is shown in detail.
     pub follower: Option<u64>,
     /// The selected field and the expanded fields of the Node tab.

@@ -7,6 +7,7 @@ pub mod log_check;
 pub(super) mod opening;
 pub mod origin;
 
+use crate::store::base::diagram_choice::DiagramChoice;
 use crate::store::base::scenarios::DEFAULT_SCENARIO;
 use crate::store::base::{scenarios, stories};
 use cluster::SimulatorVersion;
@@ -77,6 +78,8 @@ pub struct ScenarioNotes {
     pub warnings: Vec<ScriptError>,
     /// Whether the script has an `ask` line.
     pub has_questions: bool,
+    /// The diagram that its `look` commands choose.
+    pub diagram: Option<DiagramChoice>,
 }
 
 /// A mark of a scenario.
@@ -221,7 +224,11 @@ impl Setup {
             None => run.timeline.inputs().clone(),
         };
         self.notes_valid_until = inputs.len();
+        // Reading the cues parses the script again, and most scripts have none.
+        let has_cues = text.to_ascii_lowercase().contains("look");
+        let cues = if has_cues { script::diagram_cues(&text, &run) } else { Vec::new() };
         self.notes = Rc::new(ScenarioNotes {
+            diagram: DiagramChoice::of_cues(&cues),
             text,
             marks: MarkNote::all_of(&run),
             captions: run.captions,

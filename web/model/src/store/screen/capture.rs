@@ -128,7 +128,7 @@ impl Screen<'_> {
         let mut state = self.state_to_share(playback);
         state.choices.close_side_panel();
         state.choices.selection.node = self.highlighted_node();
-        state.choices.selection.opened.extend(&subject.opened);
+        state.choices.selection.diagram = Some(self.diagram());
         parts.extend(state.to_lines());
         parts
     }

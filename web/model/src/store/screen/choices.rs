@@ -86,7 +86,7 @@ impl Screen<'_> {
             || selection.message.is_some()
             || selection.link.is_some()
             || selection.expanded.is_some()
-            || !selection.opened.is_empty()
+            || selection.diagram.is_some()
             || selection.follower.is_some_and(|it| Some(it) != of_card && of_card.is_some())
             || panels.why.is_some()
             || panels.defined.is_some()

@@ -5,11 +5,13 @@ use crate::action::Panel;
 use crate::mode::{PresentedNetwork, Tabs};
 use crate::store::base::prefs::Tab;
 use crate::store::lectures::stored_view::TabDrawing;
-use crate::subject::Layer;
+use crate::subject::{Diagram, Layer};
 use diagram::context::NetworkShare;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NetworkPlace {
+    /// The main pane, in place of the logs.
+    Main,
     /// The pane that an embed's option `panes` selects.
     Pane,
     /// Beside the logs of a presentation.
@@ -28,6 +30,9 @@ pub enum NetworkPlace {
 impl Screen<'_> {
     pub fn network_place(&self) -> Option<NetworkPlace> {
         let page = self.offers.page;
+        if page.has_logs && self.diagram().diagram == Diagram::Network {
+            return Some(NetworkPlace::Main);
+        }
         if page.has_network_pane {
             return Some(NetworkPlace::Pane);
         }
@@ -78,7 +83,7 @@ impl Screen<'_> {
 
     pub(crate) fn network_share(&self) -> NetworkShare {
         match self.network_place() {
-            Some(NetworkPlace::BesideLogs) => NetworkShare::MessagesAndCount,
+            Some(NetworkPlace::Main | NetworkPlace::BesideLogs) => NetworkShare::MessagesAndCount,
             // A small page has its tabs below the fold.
             Some(NetworkPlace::Tab) if !self.offers.page.has_side_in_view => NetworkShare::Nothing,
             // A card's author has chosen the messages in its gutter.

@@ -19,10 +19,21 @@ const ACTIVITY_PARAMETERS: [&str; 3] = ["lesson", "path", "practice"];
 const DEPENDENT_PARAMETERS: [&str; 11] = [
     "v", "predict", "attempt", "answers", "state", "seed", "mark", "step", "call", "field", "slide",
 ];
-/// The URL parameters that choose a run or a position in it. A link to a lecture's slide replaces
-/// them.
-const PLACE_PARAMETERS: [&str; 9] =
-    ["scenario", "src", "slide", "mark", "step", "call", "field", "question", "answers"];
+/// The URL parameters that choose a run, a position in it or its diagram. A link to a lecture's
+/// slide replaces them.
+const PLACE_PARAMETERS: [&str; 11] = [
+    "scenario",
+    "src",
+    "slide",
+    "mark",
+    "step",
+    "call",
+    "field",
+    "question",
+    "answers",
+    "diagram",
+    "focus-nodes",
+];
 /// The other URL parameters that decide what a scenario shows, or that would replace it.
 const SETUP_PARAMETERS: [&str; 8] =
     ["depth", "seed", "nodes", "probe", "v", "attempt", "state", "autoplay"];

@@ -9,7 +9,7 @@ use crate::i18n::Key;
 use crate::mode::PanelOffers;
 use crate::mode::embedding::EmbedOptions;
 use crate::store::base::notice::Notices;
-use crate::store::base::options::{Inspection, Options};
+use crate::store::base::options::{DiagramOptions, Inspection, Options};
 use crate::store::base::prefs::{Depth, Prefs, StopAt, Theme};
 use script::ScriptError;
 
@@ -87,6 +87,8 @@ pub struct ViewState {
     pub shows_embedded_tabs: bool,
     /// The tab, call and field that the options ask for.
     pub requested_inspection: Inspection,
+    /// The diagram and the focus that the options ask for.
+    pub(in crate::store) requested_picture: DiagramOptions,
     /// The choices with which the app has opened. An embed's *Reset* returns to them.
     pub(in crate::store) opening_choices: Choices,
     pub script: ScriptDraft,
@@ -142,6 +144,7 @@ impl ViewState {
             panel: None,
             shows_embedded_tabs: false,
             requested_inspection: options.inspection.clone(),
+            requested_picture: options.picture.clone(),
             opening_choices: Choices::default(),
             script: ScriptDraft::default(),
             embed_draft: EmbedDraft::default(),

@@ -1,6 +1,7 @@
 //! The drawing of a tab, which a slide has below its text.
 use crate::store::Store;
 use crate::store::lectures::stored_view::TabDrawing;
+use crate::store::screen::network::NetworkPlace;
 use crate::view_model::history::chart::{self, DrawingVm};
 use crate::view_model::inspect::inside::{Click, InsideVm, inside};
 use crate::view_model::inspect::progress::diagram_of_slide;
@@ -20,6 +21,19 @@ pub enum SlideDrawingVm {
 
 /// Returns the drawing of the slide on screen, for the current step.
 pub fn slide_drawing(store: &Store) -> Option<SlideDrawingVm> {
+    if matches!(store.screen().network_place(), Some(NetworkPlace::Card | NetworkPlace::Slide)) {
+        // The field that a card names takes the place of its network.
+        let has_room = store.screen().card_field().is_none();
+        return network_diagram(store, &context(store))
+            .filter(|_| has_room)
+            .map(SlideDrawingVm::Network);
+    }
+    drawing_in_text(store)
+}
+
+/// Returns the drawing that a card has in its text. The layout places the network itself, because
+/// it moves.
+pub(in crate::view_model) fn drawing_in_text(store: &Store) -> Option<SlideDrawingVm> {
     let (scene, (lecture, index)) = (store.scene(), store.current_slide()?);
     Some(match lecture.tab_drawing(index)? {
         TabDrawing::States(leader) => {
@@ -28,17 +42,7 @@ pub fn slide_drawing(store: &Store) -> Option<SlideDrawingVm> {
         TabDrawing::Inside(node) => {
             SlideDrawingVm::Inside(inside(scene, &store.playback, node, Click::Nothing)?.into())
         }
-        TabDrawing::Network => SlideDrawingVm::Network(network_diagram(store, &context(store))?),
+        TabDrawing::Network => return None,
         TabDrawing::Chart => SlideDrawingVm::Chart(chart::of_slide(scene)?.into()),
     })
-}
-
-/// Returns the drawing that a card has in its text. The layout places the network itself, because
-/// it moves.
-pub(in crate::view_model) fn drawing_in_text(store: &Store) -> Option<SlideDrawingVm> {
-    let (lecture, index) = store.current_slide()?;
-    match lecture.tab_drawing(index)? {
-        TabDrawing::Network => None,
-        TabDrawing::States(_) | TabDrawing::Inside(_) | TabDrawing::Chart => slide_drawing(store),
-    }
 }

@@ -26,12 +26,20 @@ pub(crate) fn network_diagram(store: &Store, context: &DiagramContext) -> Option
     if place == NetworkPlace::Card && !has_room {
         return None;
     }
+    Some(network_of_size(store, context, size))
+}
+
+pub(crate) fn network_of_size(
+    store: &Store,
+    context: &DiagramContext,
+    size: Size,
+) -> Rc<NetworkVm> {
     let (scene, vm) = (store.scene(), diagram::network(context, size));
     let faults = fault_summary(scene).unwrap_or_default();
     let mut parts = vec![scene.text(keys::PICTURE_RING_LABEL), faults, vm.description.clone()];
     parts.retain(|part| !part.is_empty());
     let timing = timing(scene, &store.playback);
-    Some(Rc::new(NetworkVm { description: parts.join(" · "), timing, ..vm }))
+    Rc::new(NetworkVm { description: parts.join(" · "), timing, ..vm })
 }
 
 /// Returns the messages and the timers of the current step, if the drawing moves with the clock.

@@ -11,11 +11,10 @@ use crate::view_model::learn::lesson::{right_answer, task};
 use crate::view_model::lecture::TitleSlideVm;
 use crate::view_model::lecture::drawing::{SlideDrawingVm, slide_drawing};
 use crate::view_model::lecture::{self, SlidePlaceVm, TextBlock};
-use crate::view_model::log_diagram::log_diagram;
+use crate::view_model::main_pane::{MainPaneVm, main_pane};
 use crate::view_model::menu::settings;
 use activity::lecture::Slide;
 use activity::path::is_url;
-use diagram::DiagramVm;
 use script::AnswerKind;
 use std::rc::Rc;
 
@@ -37,7 +36,7 @@ pub enum PageContent {
     Title(TitleSlideVm),
     Step {
         text: SlideTextVm,
-        logs: Rc<DiagramVm>,
+        diagram: MainPaneVm,
         is_etcd_view: bool,
     },
     /// A card that draws the inside of a node in place of the logs.
@@ -183,5 +182,5 @@ fn illustrated(store: &Store, text: SlideTextVm) -> PageContent {
     }
     let size = if text.has_body() { LOGS_BESIDE_TEXT } else { LOGS_ABOVE_CAPTION };
     let is_etcd_view = store.screen().depth() == Depth::Etcd;
-    PageContent::Step { text, logs: Rc::new(log_diagram(store, size)), is_etcd_view }
+    PageContent::Step { text, diagram: main_pane(store, size), is_etcd_view }
 }

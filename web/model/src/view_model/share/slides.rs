@@ -11,19 +11,21 @@ use crate::action::View;
 use crate::i18n::{args, keys};
 use crate::store::Store;
 use crate::store::base::prefs::Prefs;
+use crate::store::screen::network::NetworkPlace;
 use crate::store::screen::sizes::Size;
 use crate::store::screen::slides::{MAX_PICTURES, SlidesAction, Status};
 use crate::view_model::inspect::inside::{self, InsideVm};
 use crate::view_model::labels::Choice;
 use crate::view_model::lecture::TitleSlideVm;
 use crate::view_model::lecture::drawing::{SlideDrawingVm, slide_drawing};
-use crate::view_model::log_diagram::{context, log_diagram};
+use crate::view_model::log_diagram::context;
+use crate::view_model::main_pane::{MainPaneVm, main_pane};
 use crate::view_model::menu::{script, settings};
 use crate::view_model::narration;
 use crate::view_model::playback::timeline::{TimelineVm, timeline, tracks};
 use crate::view_model::rich_text::plain;
 use caption::Caption;
-use diagram::{DiagramVm, NetworkVm, Point};
+use diagram::{NetworkVm, Point};
 use paragraph::Paragraph;
 use std::rc::Rc;
 
@@ -150,8 +152,8 @@ pub struct SlideVm {
     /// run.
     pub name: String,
     pub prefs: Prefs,
-    /// `None` on a title slide, and if `inside` takes their place.
-    pub logs: Option<Rc<DiagramVm>>,
+    /// `None` on a title slide, and if `inside` takes its place.
+    pub diagram: Option<MainPaneVm>,
     pub inside: Option<Rc<InsideVm>>,
     /// The drawing to the left of the logs.
     pub network: Option<Rc<NetworkVm>>,
@@ -203,7 +205,7 @@ pub(crate) fn slide_picture(store: &Store, number: usize, slide: &SlideTextVm) -
     let size = if slide.has_body() { LOGS_BESIDE_TEXT } else { LOGS_ABOVE_CAPTION };
     let picture = picture(store, number, &text, size);
     match inside::of_card(store.scene(), store.screen(), &store.playback) {
-        Some(drawing) => SlideVm { logs: None, inside: Some(Rc::new(drawing)), ..picture },
+        Some(drawing) => SlideVm { diagram: None, inside: Some(Rc::new(drawing)), ..picture },
         None => picture,
     }
 }
@@ -236,7 +238,7 @@ fn picture(store: &Store, number: usize, text: &[Paragraph], room: Size) -> Slid
     };
     let sequence_height = if sequence_diagram.is_some() { SEQUENCE_HEIGHT } else { 0.0 };
     let logs_size = Size::new(room.width, room.height - sequence_height);
-    let has_network = store.screen().presents_network();
+    let has_network = store.screen().network_place() == Some(NetworkPlace::BesideLogs);
     let network_width = if has_network { NETWORK_WIDTH } else { 0.0 };
     let network_size = Size::new(network_width, logs_size.height);
     let beside_network = Size::new(logs_size.width - network_width, logs_size.height);
@@ -249,7 +251,7 @@ fn picture(store: &Store, number: usize, text: &[Paragraph], room: Size) -> Slid
         number,
         name: format!("{:03}", number),
         prefs: Prefs { depth: store.screen().depth(), ..view.prefs },
-        logs: (logs_size.height > 0.0).then(|| Rc::new(log_diagram(store, beside_network))),
+        diagram: (logs_size.height > 0.0).then(|| main_pane(store, beside_network)),
         network: has_network.then(|| Rc::new(diagram::network(&context(store), network_size))),
         inside: None,
         logs_size,

@@ -159,7 +159,6 @@ pub fn node_panel(
         }));
     }
     machine.extend(actions::secondary(scene, client, &view));
-    machine.extend(actions::toggle_storage(scene, screen, selection, view.id));
     machine.extend(actions::explain(scene, screen, view.id));
     let needs_crashes = screen.goal_tools().is_some_and(|it| it.contains(&Tool::CrashStages));
     let crashes = (needs_crashes && view.up).then(|| actions::crashes(scene, &view));

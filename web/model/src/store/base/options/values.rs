@@ -9,6 +9,7 @@ use crate::typed::shorten;
 use activity::lecture::LectureLink;
 use activity::{PracticeLinkError, path, url};
 use course::link::Link;
+use diagram::subject::Diagram;
 use predict::{Kind, Kinds};
 use script::library::DEFAULT_NODES;
 
@@ -18,6 +19,29 @@ pub(super) fn parse_nodes(value: &str) -> Result<u64, NoticeText> {
         let args = notice_args("nodes", value, &DEFAULT_NODES.to_string());
         option_error(keys::OPTION_NODES, args)
     })
+}
+
+/// An empty value chooses nothing.
+pub(super) fn parse_diagram(value: &str) -> Result<Option<Diagram>, NoticeText> {
+    let diagram = Diagram::from_name(&value.to_ascii_lowercase());
+    if diagram.is_none() && !value.is_empty() {
+        let known = Diagram::ALL.map(Diagram::as_str).join(", ");
+        return Err(invalid_choice("diagram", value, Diagram::default().as_str(), &known));
+    }
+    Ok(diagram)
+}
+
+/// Parses a list of nodes, such as `1,3` or `n1 n3`. An empty value chooses nothing.
+pub(super) fn parse_focus(value: &str) -> Result<Option<Vec<u64>>, NoticeText> {
+    let mut nodes = Vec::new();
+    for word in crate::typed::normalize(value).split([',', ' ']).filter(|word| !word.is_empty()) {
+        let invalid = || option_error(keys::OPTION_FOCUS, notice_args("focus-nodes", value, ""));
+        let node = crate::typed::parse(word.trim_start_matches(['n', 'N'])).ok_or_else(invalid)?;
+        if !nodes.contains(&node) {
+            nodes.push(node);
+        }
+    }
+    Ok((!nodes.is_empty()).then_some(nodes))
 }
 
 /// Combines the `path` and `link` options into a path. Every step of a plain path must name a

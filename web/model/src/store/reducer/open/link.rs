@@ -37,6 +37,7 @@ impl Store {
             }
         };
         self.replace_with(run);
+        self.selection.diagram = None;
         // Without this flag, stepping or presenting would jump back to the first caption.
         self.run.user.has_moved = link.position.is_some() && self.run.has_captions();
         if divergence.is_none() {

@@ -16,6 +16,7 @@ impl Store {
             return;
         }
         self.run.origin.is_in_url = true;
+        self.selection.diagram = self.run.setup.notes.diagram.clone();
         if self.run.has_captions() {
             self.player().start_tour();
         }

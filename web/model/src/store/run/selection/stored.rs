@@ -3,6 +3,7 @@
 
 use super::{Selection, SourcePicture, SourceView};
 use crate::action::LinkChoice;
+use crate::store::base::diagram_choice::DiagramChoice;
 use crate::store::base::lines::{LineWriter, Lines};
 use crate::store::run::selection::fields::FieldSelection;
 
@@ -16,7 +17,7 @@ impl Selection {
             message,
             link,
             expanded,
-            opened,
+            diagram,
             follower,
             fields,
             source: SourceView { is_open, shows_folds, picture, query: _ },
@@ -36,7 +37,9 @@ impl Selection {
         if let Some(range) = expanded {
             lines.numbers("expanded", &[*range.start(), *range.end()]);
         }
-        lines.numbers("opened", &Vec::from_iter(opened.iter().copied()));
+        if let Some(diagram) = diagram {
+            diagram.write(lines);
+        }
         lines.numbers("progress-of", follower.as_slice());
         fields.write(lines);
         lines.flag("source-open", *is_open);
@@ -56,7 +59,7 @@ impl Selection {
             message: number("message"),
             link: link.or(lines.flag("all-links").then_some(LinkChoice::All)),
             expanded: pair("expanded").map(|[first, last]| first..=last),
-            opened: lines.numbers("opened").into_iter().collect(),
+            diagram: DiagramChoice::read(lines),
             follower: number("progress-of"),
             fields: FieldSelection::read(lines),
             source: SourceView {

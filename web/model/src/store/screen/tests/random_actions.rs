@@ -61,15 +61,17 @@ fn movement(rng: &mut Prng, store: &Store) -> Action {
 fn choice(rng: &mut Prng, store: &Store, node: u64) -> Vec<Action> {
     let now_ms = store.lab().now_ms();
     let variable = pick(rng, &[Variable::Term, Variable::Committed, Variable::Role]);
-    let action = match rng.below(10) {
+    let action = match rng.below(13) {
         0 | 1 => Select::Node(Some(node)).into(),
-        2 => Select::ToggleStorage(node).into(),
+        2 => Select::ToggleFocus(node).into(),
         3 => Select::Follower(Some(node)).into(),
         4 => Select::NextMessage.into(),
         5 => View::OpenTab(pick(rng, &PanelTab::ALL)).into(),
         6 => View::Depth(pick(rng, &Depth::ALL)).into(),
         7 => View::StepSize(pick(rng, &StopAt::ALL)).into(),
         8 => Why::Ask(Watch { node, variable }).into(),
+        9 | 10 => Select::Diagram(pick(rng, &crate::subject::Diagram::ALL)).into(),
+        11 => Select::Probe(Some(1 + rng.below(3) as usize)).into(),
         _ => {
             let period = View::ChartPeriod(Some((now_ms / 3, now_ms / 2)));
             return vec![View::OpenTab(PanelTab::Chart).into(), period.into()];

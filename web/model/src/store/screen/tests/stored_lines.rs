@@ -13,7 +13,8 @@ fn the_names_of_the_lines_stay_the_same() {
     let mut tab = Browser::default().open("keys=page");
     play(&mut tab, Command::Start(StartAction::CrashLeader), 200_000);
     tab.act(View::ChartPeriod(Some((100, 200))));
-    tab.act(Select::ToggleStorage(2));
+    tab.act(Select::Diagram(crate::subject::Diagram::Storage));
+    tab.act(Select::ToggleFocus(1));
     let mut lines = tab.store.screen().state_to_save(&tab.store.playback).to_lines();
     tab.act(Select::Node(Some(3)));
     play(&mut tab, Command::OnSelected(Shortcut::Isolate), 0);

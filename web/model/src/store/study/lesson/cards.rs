@@ -149,6 +149,7 @@ impl Lessons<'_> {
         // Hide the node's commands, which only appear right after the user clicks a node.
         self.selection.is_user_selected = false;
         self.selection.message = None;
+        self.selection.diagram = None;
         self.selection.source.is_open = false;
         // The summary card is about the whole lesson, so it leaves the run as it is. It still seeks
         // in a presentation, or if the run is before the card, as after opening a link.

@@ -8,8 +8,9 @@ mod view;
 pub(super) use stretches::Stretch;
 pub(super) use view::CardView;
 
+use crate::store::base::diagram_choice::DiagramChoice;
 use crate::store::base::prefs::Depth;
-use crate::subject::{Layer, Layers, Subject, add_names, add_operands, plain_text};
+use crate::subject::{Diagram, Layer, Layers, Subject, add_names, add_operands, plain_text};
 use causes::evidence::{Evidence, Kind, Query, last_delivery, next_to_arrive};
 use cluster::view::NodeView;
 use course::lesson::{CardAnchor, GOAL, LEAVES_OUT, Text};
@@ -133,6 +134,13 @@ impl Director<'_> {
         let since = earlier.map_or(self.since, |it| it.position);
         // Only the etcd view has separate rows for `unstable`, `Storage` and the WAL.
         let depth = if layers(&shown).has(Layer::Storage) { Depth::Etcd } else { view.depth };
+        let choice = DiagramChoice::of_cues(looks.iter().copied()).unwrap_or_default();
+        let subject = Subject {
+            layers: layers(&shown),
+            diagram: choice.diagram,
+            focus: choice.focus,
+            ..Subject::default()
+        };
         let mut cues = Cues {
             view: CardView { depth, ..view },
             query: Query {
@@ -141,7 +149,7 @@ impl Director<'_> {
                 ..self.query(anchor, since)
             },
             layers: self.layers(anchor, layers(&shown), layers(&hidden)),
-            subject: self.subject(anchor, lines, layers(&shown), depth),
+            subject: self.subject(anchor, lines, subject, depth),
             anchor: anchor.clone(),
             demand: None,
             goal: None,
@@ -218,18 +226,18 @@ impl Director<'_> {
         Layers::ALL.without(held.union(hidden))
     }
 
-    /// Returns the subject of a picture whose own `look` commands are on these lines.
+    /// Completes the subject that a picture's own `look` commands, on these lines, have `named`.
     fn subject(
         &mut self,
         anchor: &CardAnchor,
         lines: &[usize],
-        layers: Layers,
+        named: Subject,
         depth: Depth,
     ) -> Subject {
         let before = std::mem::replace(&mut self.nodes, self.run.timeline.lab().node_summaries());
         let changes = Subject::of_changes(&before, &self.nodes);
         let follower = anchor.look.and_then(|look| look.follower);
-        let mut subject = Subject { layers, follower, ..Subject::default() };
+        let mut subject = Subject { follower, ..named };
         let index = anchor.look.and_then(|look| look.index);
         (subject.indexes, subject.entries) = (Vec::from_iter(index), Vec::from_iter(index));
         if let Some(goal) = self.run.goals.first().filter(|_| anchor.name == GOAL) {
@@ -250,18 +258,17 @@ impl Director<'_> {
         subject.add_nodes(looked_at.clone());
         subject.indexes.extend(changes.indexes);
 
-        if layers.has(Layer::Storage) {
-            subject
-                .opened
-                .extend(anchor.look.map(|look| look.node).or(subject.nodes.first().copied()));
+        if subject.diagram == Diagram::Storage && subject.focus.is_empty() {
+            let node = anchor.look.map(|look| look.node).or(subject.nodes.first().copied());
+            subject.focus.extend(node);
         }
         // In the etcd view, the lanes are crowded, so a `look` keeps the other nodes as thin lines
         // until the next `look`.
         let names_nodes = is_recent || anchor.look.is_some() && depth == Depth::Etcd;
         if names_nodes && anchor.name != GOAL && !self.asks_for_node(anchor) {
-            let is_opened = !subject.opened.is_empty();
+            let has_focus = !subject.focus.is_empty();
             subject.featured =
-                Some(if is_opened { looked_at.collect() } else { subject.nodes.clone() });
+                Some(if has_focus { looked_at.collect() } else { subject.nodes.clone() });
         }
         subject
     }
@@ -344,7 +351,7 @@ fn with_names(cues: &Cues, text: &Text) -> Subject {
     if let Some(card) = text.card(&cues.anchor.name) {
         add_names(&mut subject, &format!("{}\n{}", card.title, plain_text(&card.body)));
     }
-    if let (Some(featured), []) = (&mut subject.featured, &subject.opened[..]) {
+    if let (Some(featured), []) = (&mut subject.featured, &subject.focus[..]) {
         featured.extend(&subject.mentioned);
     }
     subject

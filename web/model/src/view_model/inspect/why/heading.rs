@@ -19,7 +19,7 @@ pub struct HeadingVm {
 }
 
 /// Returns `None` unless the panel is open.
-pub fn heading(scene: Scene, logs: &DiagramVm) -> Option<HeadingVm> {
+pub fn heading(scene: Scene, logs: Option<&DiagramVm>) -> Option<HeadingVm> {
     let (title, meaning, node, asked) = match &scene.run.panels.why {
         Some(answer) => {
             let watch = answer.watch;
@@ -40,7 +40,11 @@ pub fn heading(scene: Scene, logs: &DiagramVm) -> Option<HeadingVm> {
         }
     };
     let definition = meaning.text(scene.locale, scene.depth);
-    Some(HeadingVm { title, definition, values: values(logs, node, asked) })
+    Some(HeadingVm {
+        title,
+        definition,
+        values: logs.map(|it| values(it, node, asked)).unwrap_or_default(),
+    })
 }
 
 fn values(logs: &DiagramVm, node: NodeId, asked: Target) -> Vec<Choice> {
@@ -90,7 +94,7 @@ mod tests {
                 let none = Target::Node(node);
                 for Choice { label, action, .. } in values(&logs(&store), node, none) {
                     store.reduce(action);
-                    let vm = heading(store.scene(), &logs(&store)).expect(&label);
+                    let vm = heading(store.scene(), Some(&logs(&store))).expect(&label);
                     let shown =
                         lane.drawing.groups.iter().find(|it| it.words().starts_with(&label));
                     assert_eq!(shown.expect(&label).title, vm.definition);

@@ -1,8 +1,7 @@
 //! The actions on a node: common faults, less common operations, and membership changes.
 use super::buttons::{self, ButtonInfo};
-use crate::action::{Action, Client, Command, Panel, Select, Shortcut, View, Why};
+use crate::action::{Action, Client, Command, Panel, Shortcut, View, Why};
 use crate::i18n::{args, keys};
-use crate::store::base::prefs::Depth;
 use crate::store::run::client::ClientState;
 use crate::store::run::selection::Selection;
 use crate::store::screen::Screen;
@@ -132,24 +131,6 @@ pub(super) fn explain(scene: Scene, screen: Screen, node: u64) -> Option<ActionV
     let ask = Why::Ask(Watch { node, variable: Variable::Role });
     let builder = ActionBuilder { scene, node, via: None };
     screen.offers_why().then(|| builder.action(&buttons::EXPLAIN, ask.into()))
-}
-
-/// Returns the action that opens or closes the rows for `unstable`, `Storage` and the WAL in the
-/// node's lane. Returns `None` if the lane has no such rows, or if the card has opened them.
-pub(super) fn toggle_storage(
-    scene: Scene,
-    screen: Screen,
-    selection: &Selection,
-    node: u64,
-) -> Option<ActionVm> {
-    let has_rows = screen.depth() == Depth::Etcd && scene.lab().cluster().is_some();
-    if !has_rows || screen.illustration().subject().opened.contains(&node) {
-        return None;
-    }
-    let is_open = selection.opened.contains(&node);
-    let button = if is_open { &buttons::CLOSE_STORAGE } else { &buttons::OPEN_STORAGE };
-    let builder = ActionBuilder { scene, node, via: None };
-    Some(builder.action(button, Select::ToggleStorage(node).into()))
 }
 
 /// Returns the actions that crash the node after a stage of its next `Ready`.

@@ -149,13 +149,3 @@ pub(super) const ADD_MACHINE: ButtonInfo = ButtonInfo {
 
 pub(super) const EXPLAIN: ButtonInfo =
     ButtonInfo { name: "explain-values", label: keys::DEED_EXPLAIN, tooltip: None, shortcut: "" };
-
-pub(super) const OPEN_STORAGE: ButtonInfo = ButtonInfo {
-    name: "toggle-storage",
-    label: keys::DEED_OPEN_STORAGE,
-    tooltip: None,
-    shortcut: "",
-};
-
-pub(super) const CLOSE_STORAGE: ButtonInfo =
-    ButtonInfo { label: keys::DEED_CLOSE_STORAGE, ..OPEN_STORAGE };

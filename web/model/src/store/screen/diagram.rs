@@ -1,0 +1,53 @@
+//! The diagram that the main pane shows.
+
+use super::Screen;
+use crate::store::base::diagram_choice::DiagramChoice;
+use crate::store::base::prefs::Depth;
+use crate::subject::Diagram;
+
+impl Screen<'_> {
+    /// Returns the chosen diagram, or else that of the card. Logs takes the place of a diagram that
+    /// cannot be drawn here.
+    pub fn diagram(&self) -> DiagramChoice {
+        let choice = self.selection.diagram.clone().unwrap_or_else(|| self.diagram_of_card());
+        let is_drawn = self.can_draw(choice.diagram)
+            && (choice.diagram != Diagram::Storage || self.depth() == Depth::Etcd);
+        if is_drawn { choice } else { DiagramChoice::default() }
+    }
+
+    fn diagram_of_card(&self) -> DiagramChoice {
+        let lesson = self.study.lesson.as_ref();
+        let subject = lesson.and_then(|lesson| lesson.current_subject(self.view.prefs.locale));
+        subject.map_or_else(DiagramChoice::default, |subject| DiagramChoice {
+            focus: subject.focus.clone(),
+            ..DiagramChoice::of(subject.diagram)
+        })
+    }
+
+    /// Storage and Backoff look into the simulator, which a trace does not have. The picture beside
+    /// the source shows the logs that a call finds.
+    fn can_draw(&self, diagram: Diagram) -> bool {
+        let is_simulated = self.run.lab().cluster().is_some();
+        match diagram {
+            Diagram::Logs => true,
+            Diagram::Storage => is_simulated,
+            Diagram::Backoff => is_simulated && self.source_layout().is_none(),
+            Diagram::Network => self.source_layout().is_none(),
+        }
+    }
+
+    /// Returns whether the chosen diagram asks for the etcd view.
+    pub(super) fn has_chosen_storage(&self) -> bool {
+        let chosen = self.selection.diagram.as_ref();
+        chosen.is_some_and(|it| it.diagram == Diagram::Storage) && self.can_draw(Diagram::Storage)
+    }
+
+    /// Returns the diagrams that the switch offers. A lesson or a practice set in the Paper view has
+    /// no Storage, because it cannot change its view.
+    pub(crate) fn offered_diagrams(&self) -> Vec<Diagram> {
+        let keeps_paper_view = self.is_studying() && self.depth() == Depth::Paper;
+        let mut diagrams = Diagram::ALL.to_vec();
+        diagrams.retain(|it| self.can_draw(*it) && !(*it == Diagram::Storage && keeps_paper_view));
+        diagrams
+    }
+}

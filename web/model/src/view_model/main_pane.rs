@@ -1,0 +1,79 @@
+//! The diagram in the main pane, and the switch that chooses it.
+
+use super::labels::Choice;
+use super::log_diagram::{context, log_diagram};
+use super::network::drawing::network_of_size;
+use crate::action::Select;
+use crate::i18n::keys;
+use crate::store::Store;
+use crate::store::screen::network::NetworkPlace;
+use crate::subject::Diagram;
+use diagram::{DiagramVm, NetworkVm, PaneSize};
+use std::rc::Rc;
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum MainPaneVm {
+    /// Logs, Storage or Backoff.
+    Lanes(Rc<DiagramVm>),
+    Network(Rc<NetworkVm>),
+}
+
+impl MainPaneVm {
+    pub fn lanes(&self) -> Option<&Rc<DiagramVm>> {
+        match self {
+            Self::Lanes(lanes) => Some(lanes),
+            Self::Network(_) => None,
+        }
+    }
+}
+
+/// Draws the chosen diagram for the current position.
+pub fn main_pane(store: &Store, size: PaneSize) -> MainPaneVm {
+    if store.screen().network_place() == Some(NetworkPlace::Main) {
+        MainPaneVm::Network(network_of_size(store, &context(store), size))
+    } else {
+        MainPaneVm::Lanes(Rc::new(log_diagram(store, size)))
+    }
+}
+
+/// Returns the choices of the switch. There are none if the user cannot choose the diagram.
+pub fn switch(store: &Store) -> Vec<Choice> {
+    let screen = store.screen();
+    if !screen.offers.actions.chooses_diagram {
+        return Vec::new();
+    }
+    let shown = screen.diagram().diagram;
+    let choice = |diagram| Choice {
+        label: store.text(match diagram {
+            Diagram::Logs => keys::DIAGRAM_LOGS,
+            Diagram::Storage => keys::DIAGRAM_STORAGE,
+            Diagram::Backoff => keys::DIAGRAM_BACKOFF,
+            Diagram::Network => keys::DIAGRAM_NETWORK,
+        }),
+        selected: diagram == shown,
+        action: Select::Diagram(diagram).into(),
+    };
+    screen.offered_diagrams().into_iter().map(choice).collect()
+}
+
+/// How clicks on the lanes change the focus.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FocusVm {
+    pub nodes: Vec<u64>,
+    /// Whether a thin line joins the focus when it is clicked. Without a focus, Logs has thin lines
+    /// only for a while, and a click only selects them.
+    pub opens_thin_lines: bool,
+}
+
+/// Returns `None` if the lanes have no signs for the focus. Backoff has its own list of followers.
+pub fn focus(store: &Store) -> Option<FocusVm> {
+    let screen = store.screen();
+    let choice = screen.diagram();
+    let has_signs = screen.offers.actions.chooses_diagram
+        && matches!(choice.diagram, Diagram::Logs | Diagram::Storage)
+        && screen.source_layout().is_none()
+        && !screen.edits_partition()
+        && !screen.is_at_start_page();
+    let opens_thin_lines = choice.diagram == Diagram::Storage || !choice.focus.is_empty();
+    has_signs.then_some(FocusVm { nodes: choice.focus, opens_thin_lines })
+}

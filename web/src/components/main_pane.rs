@@ -1,0 +1,34 @@
+//! The diagram of the main pane in an export, and the switch that chooses it on the screen.
+
+use crate::components::log_diagram;
+use crate::components::network::drawing::NetworkDiagram;
+use crate::components::widgets::deferred::Redraw;
+use crate::components::widgets::picker::{Picker, picker};
+use crate::components::widgets::props::Props;
+use crate::components::widgets::segmented_control::segmented_control;
+use model::i18n::{Locale, keys};
+use model::view_model::labels::Choice;
+use model::view_model::main_pane::MainPaneVm;
+use yew::prelude::*;
+
+/// Renders a diagram that takes no input.
+pub(crate) fn still(vm: &MainPaneVm, locale: Locale) -> Html {
+    let dispatch = Callback::noop();
+    match vm {
+        MainPaneVm::Lanes(vm) => {
+            log_diagram::pane(&Props { vm: vm.clone(), locale, dispatch }, None, Redraw::AtOnce)
+        }
+        MainPaneVm::Network(vm) => html! { <NetworkDiagram vm={vm.clone()} {locale} {dispatch} /> },
+    }
+}
+
+/// Renders the switch with a button for each diagram.
+pub(crate) fn switch(props: &Props<Vec<Choice>>) -> Html {
+    segmented_control("diagram", props.text(keys::DIAGRAM_LABEL), &props.vm, &props.dispatch)
+}
+
+/// Renders the switch as a list, for a toolbar that has no room for the buttons.
+pub(crate) fn compact_switch(props: &Props<Vec<Choice>>) -> Html {
+    let list = Picker::new("diagram", props.text(keys::DIAGRAM_LABEL), &props.vm, &props.dispatch);
+    picker(Picker { is_label_hidden: true, ..list })
+}
