@@ -266,7 +266,10 @@ fn disturbance(context: &DiagramContext, own: &MessageView) -> Option<String> {
             Some(context.fill(keys::PICTURE_FLIGHT_DELAYED, args![ms]))
         }
         Event::Network(NetworkEvent::Queued { message }) if message.id == own.id => {
-            Some(context.fill(keys::PICTURE_EFFECT_QUEUED, args![node = labels::node(own.to)]))
+            let is_paused = context.run.node(own.to).is_some_and(|node| node.paused);
+            let key =
+                if is_paused { keys::PICTURE_EFFECT_QUEUED } else { keys::PICTURE_EFFECT_BLOCKED };
+            Some(context.fill(key, args![node = labels::node(own.to)]))
         }
         Event::Network(NetworkEvent::Duplicated { message, of, .. })
             if [message.id, *of].contains(&own.id) =>
