@@ -258,7 +258,7 @@ impl Component for App {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let prepared = self.staged_redraw.take_page();
         let page = prepared.unwrap_or_else(|| self.render(ctx, self.diagram(), self.redraw));
-        let (job, is_print) = (self.slide_job.as_ref(), self.store.view.slides.is_print);
+        let (job, is_print) = (self.slide_job.as_ref(), self.store.view.slides.is_print());
         html! {
             <>
                 // The pages come first. A diagram uses the first hatch pattern with its ID, and
@@ -292,7 +292,7 @@ impl Component for App {
         }
         if self.store.view.is_standalone {
             let store = &self.store;
-            let is_printing = self.slide_job.is_some() && store.view.slides.is_print;
+            let is_printing = self.slide_job.is_some() && store.view.slides.is_print();
             let title =
                 header::page_title(store.scene(), store.screen(), &store.study, is_printing);
             effects::describe_page(&title, &self.store.locale().lang());

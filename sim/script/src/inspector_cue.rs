@@ -114,6 +114,19 @@ mod tests {
     }
 
     #[test]
+    fn show_storage_and_diagram_storage_are_the_same_cue() {
+        let cues = |look: &str| {
+            let source = format!("{ELECTED}look {look}");
+            crate::play(&source, &OpenOptions::default()).map(|run| diagram_cues(&source, &run))
+        };
+        assert_eq!(cues("diagram=storage").unwrap()[0].diagram, Some("storage"));
+        assert_eq!(cues("diagram=storage"), cues("show=(storage)"));
+        assert_eq!(cues("focus-nodes=(1,3)").unwrap()[0].focus, [1, 3]);
+        assert!(cues("diagram=network show=(storage)").is_err());
+        assert!(cues("focus-nodes=(1,4)").is_err());
+    }
+
+    #[test]
     fn a_call_or_a_field_implies_its_tab() {
         let found = cues(
             "look call=send:2\nlook 3\nlook field=raft.msgs\nlook leader tab=node call=Step\n\

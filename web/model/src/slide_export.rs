@@ -10,7 +10,7 @@ use crate::store::Store;
 use crate::store::base::options::Options;
 use crate::store::base::prefs::{Motion, Prefs};
 use crate::store::lectures::{StepFiles, StepRequest};
-use crate::store::screen::slides::Status;
+use crate::store::screen::slides::{Output, Status};
 use crate::view_model::share::handout::PageVm;
 use crate::view_model::share::slides::{NETWORK_BELOW_TEXT, SLIDE, SlideVm};
 use lecture::LectureSlides;
@@ -31,6 +31,7 @@ pub enum Advance {
 
 /// An export in progress.
 pub struct Slides {
+    pub output: Output,
     copy: Store,
     source: Source,
 }
@@ -60,7 +61,7 @@ impl Slides {
             Some(_) => Source::Lecture(LectureSlides::new(store, &mut copy)),
             None => Source::Run(RunSlides::new(store, &mut copy)?),
         };
-        Some(Slides { copy, source })
+        Some(Slides { output: store.view.slides.output, copy, source })
     }
 
     /// Moves toward the next picture.

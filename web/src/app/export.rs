@@ -12,6 +12,8 @@ use model::view_model::share::text;
 use web_sys::Element;
 use yew::Context;
 
+pub(super) const SVG_FILE: &str = "raftglass.svg";
+
 impl App {
     /// Performs an export. On failure, returns the locale key of the notice to show.
     pub(super) fn export(&self, ctx: &Context<Self>, export: Export) -> Result<(), Key> {
@@ -35,7 +37,7 @@ impl App {
                 wasm_bindgen_futures::spawn_local(async move {
                     let svg = svg.with_fonts(&base).await;
                     if export == Export::Svg {
-                        files::download_text(&root, "raftglass.svg", "image/svg+xml", &svg.text);
+                        files::download_text(&root, SVG_FILE, "image/svg+xml", &svg.text);
                     } else if let Some(url) = svg.to_png_url().await {
                         files::download(&root, share::PICTURE_FILE, &url);
                     }

@@ -1,12 +1,14 @@
 //! Exports pictures for slides. The component draws one picture at a time, and then downloads the
 //! archive. Unmounting it cancels the export.
+use super::export::SVG_FILE;
 use crate::components::share::slides::stage;
 use crate::effects::{files, image, lessons, packager};
 use gloo_timers::callback::Timeout;
 use js_sys::Array;
 use model::action::{Action, View};
 use model::slide_export::{Advance, Slides};
-use model::store::screen::slides::{SlidesAction, Status};
+use model::store::screen::slides::{Output, SlidesAction, Status};
+use model::view_model::share::PICTURE_FILE;
 use model::view_model::share::slides::SlideVm;
 use std::cell::RefCell;
 use std::fmt::Write as _;
@@ -81,6 +83,8 @@ pub(super) struct SlideExport {
     /// The path and the content of each file so far.
     files: Array,
     captions: String,
+    /// The last picture of a single slide, which has the answer if that is on screen.
+    image: Option<(String, Blob)>,
     timeout: Option<Timeout>,
 }
 
@@ -97,7 +101,10 @@ impl Component for SlideExport {
         match message {
             Msg::Advance => return self.advance(ctx),
             Msg::Drawn(svg, png) => {
-                if let Some(slide) = self.slide.take() {
+                let output = ctx.props().slides.borrow().output;
+                if output.is_one_image() {
+                    (self.slide, self.image) = (None, Some((svg, png)));
+                } else if let Some(slide) = self.slide.take() {
                     self.add_file(&format!("png/{}.png", slide.name), &png);
                     self.add_file(&format!("svg/{}.svg", slide.name), &svg.into());
                     let _ = writeln!(self.captions, "{} {}", slide.name, slide.caption);
@@ -148,6 +155,10 @@ impl SlideExport {
                 }
                 self.slide = Some(slide);
             }
+            Some(Advance::Finished(status)) if self.image.is_some() => {
+                let output = ctx.props().slides.borrow().output;
+                ctx.props().report(self.download_image(output).map_or(Status::Failed, |()| status));
+            }
             Some(Advance::Finished(status)) if status != Status::Failed => {
                 self.add_file("captions.txt", &self.captions.as_str().into());
                 let files = std::mem::take(&mut self.files);
@@ -159,6 +170,16 @@ impl SlideExport {
             Some(_) => ctx.props().report(Status::Failed),
         }
         self.slide.is_some()
+    }
+
+    fn download_image(&mut self, output: Output) -> Option<()> {
+        let (svg, png) = self.image.take()?;
+        if output == Output::Png {
+            return files::download_blob(PICTURE_FILE, &png);
+        }
+        let body = web_sys::window()?.document()?.body()?;
+        files::download_text(&body, SVG_FILE, "image/svg+xml", &svg);
+        Some(())
     }
 
     fn add_file(&self, path: &str, content: &JsValue) {

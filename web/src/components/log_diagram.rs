@@ -118,10 +118,8 @@ fn on_selection_key(event: KeyboardEvent) -> Option<Action> {
     };
     event.prevent_default();
     let _ = next.focus();
-    let node = next.get_attribute("data-node")?.parse().ok()?;
-    Some(Action::Select(if *next == focused {
-        Select::ClickNode(node)
-    } else {
-        Select::Node(Some(node))
-    }))
+    if *next == focused {
+        return pointer::click_on_lane(&event);
+    }
+    Some(Select::Node(Some(next.get_attribute("data-node")?.parse().ok()?)).into())
 }

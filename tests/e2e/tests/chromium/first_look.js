@@ -25,7 +25,8 @@ const scrolls = (element) => ['auto', 'scroll'].includes(getComputedStyle(elemen
 const isOutsideCalls = (element) => !element.closest('.calls') && !(element.matches('.tab-panel') && element.querySelector('.calls'));
 // The rows of History grow with the run and scroll, so they are exempt too.
 const limited = visible.filter(isOutsideCalls).filter((element) => !element.closest('.history-list, .recent-rows'));
-const controls = limited.filter((element) => element.matches('button, select, input, a[href], summary'));
+// The switch between the diagrams is one control.
+const controls = limited.filter((element) => element.matches('button, select, input, a[href], summary') && !element.matches('[data-name=diagram] > button + button'));
 return {
   controls: controls.length,
   words: texts.filter((element) => limited.includes(element) && !element.ownerSVGElement).flatMap((element) => ownText(element).split(/\s+/).filter(Boolean)).length,

@@ -91,7 +91,7 @@ async fn a_chip_moves_during_playback_and_a_click_on_it_pauses() -> Result {
 async fn a_presentation_remembers_the_network_and_draws_it_once_in_large_type() -> Result {
     let app = App::open(Size::PROJECTOR, "?nodes=5&depth=etcd&present").await?;
     assert_eq!(app.page.count(".ring").await?, 0);
-    app.click("toggle-network").await?;
+    app.keys("0").await?;
     app.page.wait_for_element(".is-beside-logs .ring").await?;
     app.page.reload().await?;
     app.page.wait_for_element(".is-beside-logs .ring").await?;

@@ -19,8 +19,6 @@ const MIN_FIXED_WIDTH: f64 = 340.0;
 /// The width that a presentation's toolbar needs for the header's controls and for the list of
 /// diagrams.
 const PRESENTATION_CONTROLS_WIDTH: f64 = 395.0;
-/// How much more it needs for the buttons of the diagrams.
-const SWITCH_BUTTONS_WIDTH: f64 = 90.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum SizeClass {
@@ -183,11 +181,7 @@ impl PageSize {
             Surface::Embed | Surface::EmbeddedPresentation => page.width / type_scale,
             Surface::App | Surface::Presentation if self.has_one_column() => 0.0,
             Surface::App => logs_width / toolbar_scale,
-            Surface::Presentation => {
-                let buttons =
-                    if self.fits(Part::SwitchInToolbar) { SWITCH_BUTTONS_WIDTH } else { 0.0 };
-                page.width / type_scale - PRESENTATION_CONTROLS_WIDTH - buttons
-            }
+            Surface::Presentation => page.width / type_scale - PRESENTATION_CONTROLS_WIDTH,
         }
     }
 }

@@ -14,6 +14,8 @@ pub(super) struct LectureSlides {
     has_answers: bool,
     /// The index of the next slide.
     index: usize,
+    /// The index at which the export ends, if it has only one slide.
+    end: Option<usize>,
     /// The picture with the answer to the previous slide. It is returned before the next slide.
     answer: Option<SlideVm>,
     /// The number of pictures so far.
@@ -26,8 +28,19 @@ impl LectureSlides {
         copy.lectures = store.lectures.for_export();
         copy.view.app_url.clone_from(&store.view.app_url);
         let form = &store.view.slides;
-        let (is_print, has_answers) = (form.is_print, !form.omits_answers);
-        LectureSlides { is_print, has_answers, index: 0, answer: None, count: 0 }
+        let only = store.current_slide().map(|it| it.1).filter(|_| form.output.is_one_image());
+        let has_answers = match only {
+            Some(_) => store.study.lesson.as_ref().is_some_and(|it| !it.has_open_question()),
+            None => !form.omits_answers,
+        };
+        LectureSlides {
+            is_print: form.is_print(),
+            has_answers,
+            index: only.unwrap_or(0),
+            end: only.map(|index| index + 1),
+            answer: None,
+            count: 0,
+        }
     }
 
     /// Returns the next page or picture. Each call consumes a slide, a pending answer or a fetch
@@ -41,7 +54,8 @@ impl LectureSlides {
             return Advance::Picture(Box::new(answer));
         }
         let index = self.index;
-        let Some(lecture) = copy.lectures.open.clone().filter(|it| index < it.slides().len())
+        let Some(lecture) =
+            copy.lectures.open.clone().filter(|it| index < self.end.unwrap_or(it.slides().len()))
         else {
             return Advance::Finished(Status::Done { count: self.count, next_step: None });
         };

@@ -8,12 +8,14 @@ use crate::i18n::Locale;
 use crate::store::base::catalogue;
 use crate::store::base::prefs::StopAt;
 use crate::store::fixture::{at_backoff, lesson_files};
+use crate::store::screen::network::NetworkPlace;
 use crate::store::screen::sizes::{MeasuredPane, Size};
-use crate::store::screen::slides::{MAX_PICTURES, SlidesAction};
+use crate::store::screen::slides::{MAX_PICTURES, Output, SlidesAction};
 use crate::store::study::lesson::LessonFiles;
 use crate::store::study::path;
 use crate::view_model::inspect::inside;
 use crate::view_model::lecture::form::LONG_TEXT;
+use crate::view_model::main_pane::MainPaneVm;
 use crate::view_model::narration;
 use crate::view_model::share::handout::PageContent;
 use crate::view_model::share::slides::{LineStyle, form};
@@ -317,7 +319,7 @@ fn a_lecture_whose_second_lesson_is_damaged_fails() {
 
 fn print(store: &mut Store) -> Vec<PageVm> {
     store.fetch_lecture_steps();
-    store.view.slides.is_print = true;
+    store.view.slides.output = Output::Print;
     let mut slides = Slides::new(store).expect("it is a lecture");
     Vec::from_iter(std::iter::from_fn(|| match slides.advance() {
         Advance::Page(page) => Some(*page),
@@ -371,6 +373,44 @@ fn the_pages_and_the_pictures_of_a_lesson_have_the_same_large_diagrams() {
         assert!(logs.scale >= diagram::Scale(150) && !logs.scrolls, "{}", text.title);
         assert!(lanes(&picture).lanes == logs.lanes, "{}", text.title);
     }
+}
+
+#[test]
+fn each_page_and_picture_has_the_diagram_and_the_network_of_its_slide() {
+    let mut store = in_lecture("01:start,02:start..back", Locale::EN);
+    store.reduce(View::TogglePresentation);
+    let (mut pictures, _) = export(&store);
+    pictures.retain(|picture| !picture.name.ends_with('a'));
+    let mut places = Vec::new();
+    for (index, (page, picture)) in print(&mut store).into_iter().zip(pictures).enumerate().skip(1)
+    {
+        store.show_slide(index);
+        let PageContent::Step { diagram, text, .. } = page.content else { panic!("{index}") };
+        let place = store.screen().network_place();
+        let expected = (place == Some(NetworkPlace::Main), place == Some(NetworkPlace::Card));
+        assert_eq!((diagram.lanes().is_none(), text.drawing.is_some()), expected, "{index}");
+        let is_network = picture.diagram.is_some_and(|it| it.lanes().is_none());
+        assert_eq!((is_network, picture.drawing.is_some()), expected, "{index}");
+        places.extend(place);
+    }
+    assert!(places.contains(&NetworkPlace::Main) && places.contains(&NetworkPlace::Card));
+}
+
+#[test]
+fn an_image_of_a_slide_is_its_picture_in_the_archive() {
+    let mut store = in_lecture("01:start,02:start..back", Locale::EN);
+    let (all, _) = export(&store);
+    store.reduce(crate::action::Export::Png);
+    assert!(store.view.slides.is_running());
+    assert_eq!(export(&store).0, all[1..2]);
+}
+
+#[test]
+fn the_pictures_of_a_run_have_its_diagram() {
+    let store = Store::with_options(&[("scenario", "split-vote"), ("diagram", "network")]);
+    let (pictures, _) = export(&store);
+    assert!(pictures.len() > 1);
+    assert!(pictures.iter().all(|it| matches!(it.diagram, Some(MainPaneVm::Network(_)))));
 }
 
 #[test]

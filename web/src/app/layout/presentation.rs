@@ -73,14 +73,11 @@ impl Layout<'_> {
         let store = self.store;
         let header = self.props(header::header(store.scene(), &store.study, &store.view));
         let is_small = self.offers.actions.is_toolbar_tight;
-        let switch = if self.offers.page.has_wide_switch {
-            main_pane::switch
-        } else {
-            main_pane::compact_switch
-        };
         let screen = store.screen();
         let has_chart = screen.presents_chart()
             || self.offers.page.keeps_tab_drawing && screen.has_steady_writes();
+        let has_room = self.offers.page.has_wide_switch && !has_chart;
+        let switch = if has_room { main_pane::switch } else { main_pane::compact_switch };
         html! {
             <div class={classes!("sheet-bar", "top-bar", is_small.then_some("is-small"))} role="group" aria-label={store.text(keys::PRESENT_CONTROLS)}>
                 { memo(self.props(view_model::main_pane::switch(store)), switch) }

@@ -1,10 +1,10 @@
 //! A lane: the ground that selects its node, and the marks over it.
 use super::drawing::{Canvas, canvas, rect, svg};
 use super::focus_sign::FocusSign;
-use crate::components::widgets::button::on_click;
-use crate::components::widgets::handlers::on_hover;
+use super::pointer::click_on_lane;
+use crate::components::widgets::handlers::{filter_map_event, on_hover};
 use diagram::{Ground, LaneVm, Rect};
-use model::action::{Action, Hover, Select};
+use model::action::{Action, Hover};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -25,7 +25,6 @@ pub(super) struct LaneProps {
 pub(super) fn lane(LaneProps { lane, is_tab_stop, sign, dispatch }: &LaneProps) -> Html {
     let (head, node) = (&lane.head, lane.head.node);
     let opens = *sign == Some(FocusSign::ThinLine { opens: true });
-    let click = if opens { Select::ToggleFocus(node) } else { Select::ClickNode(node) };
     let ground = match head.ground {
         Ground::Plain => None,
         Ground::Tinted => Some("is-tinted"),
@@ -44,9 +43,9 @@ pub(super) fn lane(LaneProps { lane, is_tab_stop, sign, dispatch }: &LaneProps) 
         </>
     };
     html! {
-        <div class={classes!("lane", head.role.class(), ground, head.is_selected.then_some("is-selected"), head.is_thin.then_some("is-thin"))} data-lane={node.to_string()}>
+        <div class={classes!("lane", head.role.class(), ground, head.is_selected.then_some("is-selected"), head.is_thin.then_some("is-thin"))} data-lane={node.to_string()} data-opens={opens.then_some("")}>
             <div role="option" tabindex={if *is_tab_stop { "0" } else { "-1" }} class="lane__head" aria-selected={head.is_selected.to_string()} title={head.title.clone()}
-                data-node={node.to_string()} onclick={on_click(dispatch, click)}
+                data-node={node.to_string()} onclick={filter_map_event(dispatch, |event: MouseEvent| click_on_lane(&event))}
                 onpointerenter={on_hover(dispatch, Some(Hover::Node(node)))} onpointerleave={on_hover(dispatch, None)}>
                 { canvas("", around_disc, grounds) }
                 <span class="hidden">{ &head.summary }</span>

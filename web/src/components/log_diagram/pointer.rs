@@ -36,8 +36,15 @@ pub(super) fn on_click(event: MouseEvent) -> Option<Action> {
     action(&event).or_else(|| {
         // A mark without a target only has a tooltip, so a click on it is one on its lane.
         event.target_dyn_into::<Element>()?.closest(".lane__log").ok()??;
-        Some(Select::ClickNode(attribute(&event, "data-lane")?.parse().ok()?).into())
+        click_on_lane(&event)
     })
+}
+
+/// A thin line outside the focus joins it, and any other lane selects its node.
+pub(super) fn click_on_lane(event: &Event) -> Option<Action> {
+    let node = attribute(event, "data-lane")?.parse().ok()?;
+    let opens = attribute(event, "data-opens").is_some();
+    Some(if opens { Select::ToggleFocus(node) } else { Select::ClickNode(node) }.into())
 }
 
 /// Enter and Space activate a fold of the ruler.

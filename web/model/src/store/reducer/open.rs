@@ -39,7 +39,7 @@ impl Store {
                 self.view.panel = None;
                 self.restart(&|setup| setup.source = Source::BuiltIn(id.clone()));
             }
-            Run::OpenScenario(id) if is_built_in_scenario(&id) => self.open_at_first_caption(&id),
+            Run::OpenScenario(id) if is_built_in_scenario(&id) => self.open_at_first_mark(&id),
             Run::TurnRuleOn => self.turn_rule_on(),
             Run::LoadScenario(id) | Run::OpenScenario(id) => self.view.notices.report(
                 NoticeKind::UnknownScenario,

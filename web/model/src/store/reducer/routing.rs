@@ -1,7 +1,6 @@
 //! Passes each action to the part of the store that handles it.
 
 use crate::action::{Action, Command, Lecture, Panel, View};
-use crate::effect::Effect;
 use crate::store::Store;
 use crate::store::lectures::SlideMove;
 
@@ -76,7 +75,7 @@ impl Store {
                 self.reduce_lecture(Lecture::OpenForm(None));
             }
             Action::View(view) => self.reduce_view(view),
-            Action::Export(export) => self.effects.push(Effect::Export(export)),
+            Action::Export(export) => self.export(export),
             Action::SetOptions { options, is_new_run } => self.set_options(*options, is_new_run),
         }
     }

@@ -1,6 +1,6 @@
 //! Handles the actions on the appearance and the panels.
 
-use crate::action::{Code, Panel, Table, View};
+use crate::action::{Code, Export, Panel, Table, View};
 use crate::effect::Effect;
 use crate::i18n::keys;
 use crate::mode::{PresentedNetwork, SourceLayout};
@@ -9,7 +9,7 @@ use crate::store::base::notice::NoticeKind;
 use crate::store::base::prefs::{Depth, Tab};
 use crate::store::run::faults::partition::PartitionDraft;
 use crate::store::screen::sizes::PanelWidth;
-use crate::store::screen::slides::{SlidesAction, Status};
+use crate::store::screen::slides::{Output, SlidesAction, Status};
 use crate::subject::Diagram;
 
 impl Store {
@@ -207,17 +207,8 @@ impl Store {
             SlidesAction::To(text) => self.view.slides.to = text,
             SlidesAction::EverySentence(on) => self.view.slides.has_every_sentence = on,
             SlidesAction::Answers(on) => self.view.slides.omits_answers = !on,
-            SlidesAction::Start | SlidesAction::Print if !is_running => {
-                self.view.slides.is_print = action == SlidesAction::Print;
-                self.view.slides.cut_slides.clear();
-                let is_valid =
-                    self.current_slide().is_some() || self.screen().chosen_slide_part().is_some();
-                self.view.slides.status = if is_valid {
-                    Status::Running { count: 0, percent: 0 }
-                } else {
-                    Status::InvalidPart
-                };
-            }
+            SlidesAction::Start if !is_running => self.start_export(Output::Archive),
+            SlidesAction::Print if !is_running => self.start_export(Output::Print),
             SlidesAction::Report(status) if is_running => {
                 self.view.slides.status = status;
                 let is_unseen =
@@ -235,6 +226,28 @@ impl Store {
                 }
             }
             SlidesAction::Start | SlidesAction::Print | SlidesAction::Report(_) => {}
+        }
+    }
+
+    fn start_export(&mut self, output: Output) {
+        self.view.slides.output = output;
+        self.view.slides.cut_slides.clear();
+        let is_valid =
+            self.current_slide().is_some() || self.screen().chosen_slide_part().is_some();
+        self.view.slides.status =
+            if is_valid { Status::Running { count: 0, percent: 0 } } else { Status::InvalidPart };
+    }
+
+    /// An image of a slide is its picture in the archive, because a panel covers the text and the
+    /// drawing on the screen. Any other export is left to the browser.
+    pub(super) fn export(&mut self, export: Export) {
+        let is_of_slide = self.current_slide().is_some()
+            && !self.study.has_left_card(&self.run)
+            && !self.view.slides.is_running();
+        match export {
+            Export::Png if is_of_slide => self.start_export(Output::Png),
+            Export::Svg if is_of_slide => self.start_export(Output::Svg),
+            _ => self.effects.push(Effect::Export(export)),
         }
     }
 

@@ -28,6 +28,23 @@ pub enum SlidesAction {
     ReportCut(usize),
 }
 
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Output {
+    /// The pictures of all slides or steps.
+    #[default]
+    Archive,
+    Print,
+    /// The picture of the slide on screen.
+    Png,
+    Svg,
+}
+
+impl Output {
+    pub fn is_one_image(self) -> bool {
+        matches!(self, Output::Png | Output::Svg)
+    }
+}
+
 /// How far the export is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Status {
@@ -65,14 +82,18 @@ pub struct SlidesState {
     /// Whether each sentence gets a picture, instead of each key step.
     pub has_every_sentence: bool,
     pub omits_answers: bool,
-    /// Whether the status is that of printing, as opposed to drawing pictures.
-    pub is_print: bool,
+    /// What the export with this status makes.
+    pub output: Output,
     pub status: Status,
     /// The numbers of the slides whose text the export has truncated, in ascending order.
     pub cut_slides: Vec<usize>,
 }
 
 impl SlidesState {
+    pub fn is_print(&self) -> bool {
+        self.output == Output::Print
+    }
+
     pub fn is_running(&self) -> bool {
         matches!(self.status, Status::Running { .. } | Status::Printed)
     }
@@ -99,9 +120,10 @@ impl Screen<'_> {
     }
 
     fn status_message(&self) -> Option<(Key, Args)> {
-        let is_print = self.view.slides.is_print;
+        let is_print = self.view.slides.is_print();
         Some(match self.view.slides.status {
             Status::Idle | Status::Printed => return None,
+            Status::Done { .. } if self.view.slides.output.is_one_image() => return None,
             Status::InvalidPart => {
                 let last = *self.default_slide_part().end();
                 (keys::SLIDES_INVALID, args![last].to_vec())

@@ -1,4 +1,5 @@
 //! Tests that a link, a reload and a saved run bring back what was on the screen.
+mod diagram_choice;
 mod random_actions;
 mod round_trip;
 mod scripts;
@@ -10,6 +11,7 @@ use crate::action::{Action, Command, Run, Time};
 use crate::store::Store;
 use crate::store::base::prefs::Tab as PanelTab;
 use crate::store::fixture::browser::{Browser, Tab};
+use crate::view_model::main_pane::MainPaneVm;
 use crate::view_model::{self as vm, rich_text::plain};
 use diagram::PaneSize;
 
@@ -59,10 +61,14 @@ fn seen(store: &Store) -> Vec<(&'static str, String)> {
     let (scene, screen) = (store.scene(), store.screen());
     let told = vm::narration::narration(scene, screen, &store.playback, &store.selection);
     let words = told.cause.iter().chain([&told.headline, &told.explanation]).chain(&told.after);
-    let picture = vm::log_diagram::log_diagram(store, PaneSize::new(903.0, 596.0));
+    let picture = match vm::main_pane::main_pane(store, PaneSize::new(903.0, 596.0)) {
+        MainPaneVm::Lanes(lanes) => format!("{:#?}", Vec::from_iter(lanes.drawings())),
+        MainPaneVm::Network(network) => format!("{:#?}", (&network.ground, &network.labels)),
+    };
     let mut parts = vec![
         ("words", Vec::from_iter(words.map(|it| plain(it))).join("\n")),
-        ("diagram", format!("{:#?}", Vec::from_iter(picture.drawings()))),
+        ("diagram", picture),
+        ("choice", format!("{:?}", screen.diagram())),
         ("progress", format!("{:#?}", vm::inspect::progress::progress(scene, &store.selection))),
         ("tab", format!("{:?}", screen.tab())),
         ("history", format!("{:#?}", vm::history::history(scene, PanelTab::History, false))),

@@ -13,7 +13,7 @@ use crate::store::Store;
 use crate::store::base::prefs::Prefs;
 use crate::store::screen::network::NetworkPlace;
 use crate::store::screen::sizes::Size;
-use crate::store::screen::slides::{MAX_PICTURES, SlidesAction, Status};
+use crate::store::screen::slides::{MAX_PICTURES, Output, SlidesAction, Status};
 use crate::view_model::inspect::inside::{self, InsideVm};
 use crate::view_model::labels::Choice;
 use crate::view_model::lecture::TitleSlideVm;
@@ -89,7 +89,7 @@ pub struct StepFieldVm {
 
 /// Builds the form, if this page can make archives.
 pub fn form(store: &Store) -> Option<SlidesFormVm> {
-    let is_own = !store.view.slides.is_print;
+    let is_own = store.view.slides.output == Output::Archive;
     let is_lecture = store.current_slide().is_some();
     store.view.has_packager.then(|| SlidesFormVm {
         help: match store.study.lesson {
@@ -115,8 +115,8 @@ pub(super) fn print_form(store: &Store) -> Option<PrintFormVm> {
     (store.current_slide().is_some() && store.offers().lecture.has_saved_lectures).then(|| {
         PrintFormVm {
             has_answers: !state.omits_answers,
-            is_running: state.is_print && matches!(state.status, Status::Running { .. }),
-            status: if state.is_print { status(store) } else { String::new() },
+            is_running: state.is_print() && matches!(state.status, Status::Running { .. }),
+            status: if state.is_print() { status(store) } else { String::new() },
         }
     })
 }

@@ -2,6 +2,7 @@
 use super::*;
 use crate::action::{Client, ShareFormat};
 use crate::slide_export::{Advance, Slides};
+use crate::store::screen::slides::Output;
 use crate::view_model::lecture::TextBlock;
 use crate::view_model::lecture::title_slide;
 use crate::view_model::narration::narration;
@@ -54,8 +55,8 @@ fn shown_and_exported(store: &mut Store) -> [String; 4] {
     let shown = shown.unwrap_or_else(|| lesson::card(store).unwrap().own_text);
     let mut snippets = share::snippets(store).unwrap().into_iter();
     let (_, markdown) = snippets.find(|it| it.0 == ShareFormat::Markdown).unwrap();
-    let [picture, page] = [false, true].map(|is_print| {
-        store.view.slides.is_print = is_print;
+    let [picture, page] = [Output::Archive, Output::Print].map(|output| {
+        store.view.slides.output = output;
         match Slides::new(store).unwrap().advance() {
             Advance::Picture(it) => it.caption_lines.into_iter().map(|it| it.text).collect(),
             Advance::Page(page) => match &page.content {

@@ -10,7 +10,7 @@ use crate::store::run::setup::{Setup, Source};
 use timeline::Timeline;
 
 impl Store {
-    pub(super) fn open_at_first_caption(&mut self, id: &str) {
+    pub(super) fn open_at_first_mark(&mut self, id: &str) {
         self.view.panel = None;
         if !self.start(Setup::of_script(Source::BuiltIn(id.to_owned()))) {
             return;
@@ -19,6 +19,7 @@ impl Store {
         self.selection.diagram = self.run.setup.notes.diagram.clone();
         if self.run.has_captions() {
             self.player().start_tour();
+            self.player().start_at_first_mark();
         }
     }
 

@@ -3,6 +3,7 @@ use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::prefs::{Motion, StopAt};
 use crate::store::base::{catalogue, stories};
+use crate::subject::Diagram;
 use crate::view_model::learn::library as library_vm;
 use crate::view_model::narration::narration;
 use crate::view_model::page::header;
@@ -27,6 +28,20 @@ fn text(store: &Store) -> String {
 fn captions(script: &str) -> Vec<&str> {
     let (script, _) = script.split_once("mark harm").unwrap();
     script.split("\n\n").filter_map(|block| block.lines().next()?.strip_prefix("# ")).collect()
+}
+
+#[test]
+fn a_scenario_opens_at_its_first_mark_in_its_own_diagram() {
+    let mut store = opened("split-vote");
+    for (id, mark, diagram) in [
+        ("lost-tail", "written", Diagram::Storage),
+        ("split-vote", "two-candidates", Diagram::Network),
+        ("partition", "split", Diagram::Logs),
+    ] {
+        store.reduce(Run::OpenScenario(id.to_owned()));
+        assert_eq!(Some(store.position()), store.run.timeline.named(mark), "{id}");
+        assert_eq!(store.screen().diagram().diagram, diagram, "{id}");
+    }
 }
 
 #[test]

@@ -1,0 +1,58 @@
+//! Chooses a diagram and its focus, and opens thin lines.
+
+use crate::app::App;
+use e2e::{Result, Size};
+
+const THIN_LINES: &str = "document.querySelectorAll('.lane.is-thin').length";
+
+#[tokio::test]
+async fn a_click_or_a_digit_opens_a_thin_line() -> Result {
+    let app = App::open(Size::DESKTOP, "?lesson=07-when-logs-disagree&mark=hint").await?;
+    app.page.wait_for_text(".lane.is-thin", "n2–n6").await?;
+    app.expect_accessible().await?;
+    app.click_css(".lane.is-thin [role=option]").await?;
+    app.page.wait_for_lanes(7).await?;
+    app.keys("1").await?;
+    app.page.until(&format!("{THIN_LINES} === 1")).await?;
+    app.keys("4").await?;
+    app.page.until(&format!("{THIN_LINES} === 0")).await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn the_switch_shows_each_diagram_in_the_app_a_presentation_an_embed_and_on_a_phone() -> Result
+{
+    let app = App::open(Size::DESKTOP, "?").await?;
+    for (size, page) in [
+        (Size::DESKTOP, "?"),
+        (Size::PROJECTOR, "?present&"),
+        (Size::new(688, 640), "embed.html?"),
+        (Size::new(390, 664), "?"),
+    ] {
+        app.page.resize(size).await?;
+        app.visit(&format!("{page}scenario=figure-7")).await?;
+        for (number, drawn) in [(2, ".disk"), (3, "[data-lane='1']"), (4, ".ring"), (1, ".lane")] {
+            let button = format!("[data-name=diagram] > button:nth-child({number})");
+            app.click_css(&button).await?;
+            app.page.wait_for_element(&format!("{button}[aria-pressed=true]")).await?;
+            app.page.wait_for_element(&format!(".logs-pane {drawn}")).await?;
+            app.page.expect("document.querySelectorAll('.ring').length <= 1", true).await?;
+            app.expect_accessible().await?;
+        }
+    }
+    app.finish().await
+}
+
+#[tokio::test]
+async fn clicks_and_keys_change_the_focus() -> Result {
+    let app = App::open(Size::DESKTOP, "?nodes=3&depth=etcd").await?;
+    app.keys("1").await?;
+    app.click_css("[data-focus='1']").await?;
+    app.page.until("document.querySelector(\"[data-lane='2']\").matches('.is-thin')").await?;
+    app.click_css("[data-lane='2'] [role=option]").await?;
+    app.page.until("!document.querySelector(\"[data-lane='2']\").matches('.is-thin')").await?;
+    app.page.until(&format!("{THIN_LINES} === 1")).await?;
+    app.keys("@ 1 @").await?;
+    app.page.until(&format!("{THIN_LINES} === 0")).await?;
+    app.finish().await
+}
