@@ -86,6 +86,9 @@ fn the_hunts_for_the_bugs_of_etcd_find_them_only_without_the_fix() {
             run.violation().is_some()
         };
         let seed = (0..100).find(|seed| violates(*seed, Some(rule)));
-        assert!(!violates(seed.expect("some seed has the bug"), None), "{rule}");
+        let seed = seed.expect("some seed has the bug");
+        for seed in sweep::seeds(100).into_iter().chain([seed]) {
+            assert!(!violates(seed, None), "{rule}, seed {seed}");
+        }
     }
 }

@@ -179,8 +179,12 @@ fn play_narrates_the_rest_of_a_series_at_its_end() {
     let mut store = at_start(&format!("{NO_LEADER}clock off"));
     store.reduce(Time::TogglePlay);
     let told = store.watch_playback();
-    let drops = Vec::from_iter(told.iter().filter(|it| it.contains("drops")).cloned());
-    expect![""].assert_eq(&drops.join("\n"));
+    let waits = Vec::from_iter(told.iter().filter(|it| it.contains(" at n1")).cloned());
+    expect![[r#"
+        The proposal x=1 waits at n1.
+        The proposal x=2 waits at n1.
+        10 more proposals (x=3 to x=12) wait at n1."#]]
+    .assert_eq(&waits.join("\n"));
 }
 
 #[test]
