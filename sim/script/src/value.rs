@@ -109,7 +109,9 @@ fn parse_typed(input: &mut TokenStream<'_>, kind: ArgType) -> Option<Value> {
     let mut rest = *input;
     let word = lex::word(&mut rest)?;
     // Escapes and placeholders are left to the literal reading, as is a quote that spans words.
-    let is_simple = !word.contains(['\\', '{']) && word.matches('"').count().is_multiple_of(2);
+    let is_simple = !word.contains('\\')
+        && lex::find_placeholder(word).is_none()
+        && word.matches('"').count().is_multiple_of(2);
     if word.starts_with('"') || !is_simple {
         return None;
     }

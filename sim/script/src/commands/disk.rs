@@ -112,6 +112,9 @@ pub(crate) fn add_disk(args: &Args<'_>, config: &mut ClusterConfig) -> ParseResu
     if !config.voters.contains(&disk.node) && !config.learners.contains(&disk.node) {
         args.scope.object(args.invalid("node", EXPECTED_MEMBER));
     }
+    if config.disks.iter().any(|earlier| earlier.node == disk.node) {
+        args.scope.object(args.invalid("node", "a node without an earlier `disk` line"));
+    }
     config.disks.push(disk);
     Ok(())
 }

@@ -15,6 +15,7 @@ fn printed(source: &str) -> Vec<String> {
 fn a_part_that_would_be_ignored_is_an_error_that_names_the_cause() {
     for (source, cause) in [
         ("cluster nodes=4 voters=(1,2,3)\ndisk 4 1 1 2", "a voter or learner"),
+        ("cluster\ndisk 1 1 1\ndisk 1 term=5", "an earlier `disk` line"),
         ("cluster nodes=2 voters=(1,2,3)", "nodes=3 or more"),
         ("cluster\nset node=2 fsync=50ms prevote=true", "only fsync= or tick="),
         ("cluster\nrepeat 2 set node={n} tick=50ms loss=5%", "only fsync= or tick="),
@@ -46,6 +47,7 @@ fn values_are_read_as_they_were_meant() {
             assert_eq!(printed(&source), ["kv(1,x) is \"ab\""], "{command} {write}");
         }
     }
+    assert_eq!(printed(&value_after("put leader x＝{1:2};")), ["kv(1,x) is \"{1:2}\""]);
     let literal = ["kv(1,x) is \"ab;\""];
     assert_eq!(printed(&under_version_4(&value_after("put leader x=ab;"))), literal);
     let quoted = value_after("put leader \"x=ab;\"");
