@@ -26,7 +26,8 @@ use crate::tenths::Tenths;
 use activity::ResultLink;
 use course::link::Link;
 use script::library::{DEFAULT_NODES, DEFAULT_SEED};
-use script::{self};
+use script::{self, ScriptError};
+use std::rc::Rc;
 use timeline::Timeline;
 
 /// The number of a script's warnings that a notice quotes.
@@ -364,9 +365,12 @@ impl Store {
         let script = self.pin_to_saved_version(text);
         let mut setup = self.setup_of_script(script.clone());
         let started = setup.start().or_else(|error| {
-            let (pinned, _) = script::play_as_written_earlier(&script).ok_or(error)?;
+            let (pinned, run) = script::play_as_written_earlier(&script).ok_or(error)?;
             setup = self.setup_of_script(pinned);
-            setup.start()
+            let timeline = setup.start()?;
+            // These include the line that fails under today's simulator.
+            Rc::make_mut(&mut setup.notes).warnings = run.remarks;
+            Ok::<_, ScriptError>(timeline)
         });
         match started {
             Ok(timeline) => {

@@ -60,7 +60,11 @@ mod tests {
         let script = "cluster\nput 1 x=1\nexpect refused(1)\n";
         let mut store = Store::fresh();
         store.open_script_text(script);
-        assert_eq!(store.notice_keys(), [keys::NOTICE_EARLIER_VERSION]);
+        assert_eq!(
+            store.notice_keys(),
+            [keys::NOTICE_SCRIPT_WARNING, keys::NOTICE_EARLIER_VERSION]
+        );
+        assert!(store.view.notices.list()[0].args[0].1.starts_with("line 3: under today's"));
 
         let run = course::lesson::run(script).unwrap();
         assert_eq!(run.timeline.lab().version(), SimulatorVersion::V4);

@@ -208,6 +208,8 @@ fn the_warnings_of_a_script_are_shown_when_it_opens() {
     let [notice] = store.view.notices.list() else { panic!("{:?}", store.notice_keys()) };
     assert_eq!(notice.key, keys::NOTICE_SCRIPT_WARNING);
     assert_eq!(notice.args[0].1, "line 2: `partition (1,2)` changes nothing");
+    store.open_script_text("cluster\n");
+    assert_eq!(store.notice_keys(), []);
 }
 
 #[test]
