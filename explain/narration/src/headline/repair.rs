@@ -80,7 +80,7 @@ pub(super) fn probe_sent(step: &StepContext, event: &Event) -> Option<Draft> {
         node = message.to,
         index = message.index,
         theirs = message.log_term,
-        next
+        after = next
     ];
     let mut draft = draft(step, TOLD_PROBE_SENT, args)
         .about(&[message.to, message.from])

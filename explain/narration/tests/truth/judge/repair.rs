@@ -72,7 +72,7 @@ pub(super) const CHECKS: Checks = &[
     }),
     (&[TOLD_QUEUED_BEFORE_BACKOFF], |j| j.progress(|row| row.next <= j.number("index"))),
     (&[TOLD_PROBE_BEFORE_NEXT], |j| {
-        j.progress(|row| row.next == j.number("next") && row.next == j.number("index") + 1)
+        j.progress(|row| row.next == j.number("after") && row.next == j.number("index") + 1)
     }),
     (&[TOLD_REFUSES_APPEND, TOLD_REFUSES_APPEND_WHY, TOLD_TOO_SHORT, TOLD_TOO_SHORT_WHY], |j| {
         j.delivered("leader", "node", |m| j.has_named_previous_entry(m))
