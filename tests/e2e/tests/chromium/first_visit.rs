@@ -4,12 +4,11 @@ use crate::app::App;
 use e2e::{Result, Size};
 
 #[tokio::test]
-async fn a_story_opens_at_its_start_survives_a_reload_and_offers_the_rule() -> Result {
+async fn a_story_opens_at_its_first_mark_survives_a_reload_and_offers_the_rule() -> Result {
     let app = App::open(Size::DESKTOP, "?locale=en").await?;
     app.click("begin-rules").await?;
     app.click_css(".topic[open] li:nth-child(2) button").await?;
-    app.wait_for_text("headline", "a crash erases the vote").await?;
-    app.keys("ArrowRight").await?;
+    app.page.wait_for_text(".story", "a crash erases the vote").await?;
     let step = app.wait_for_text("headline", "1/5").await?.position();
     let query = format!("scenario=without-persist-vote&seed=1&step={step}&");
     app.page.until(&format!("location.search.includes('{query}')")).await?;

@@ -207,7 +207,8 @@ fn with_captions(
         .flatten()
     {
         Some(caption) if scene.run.origin.telling.is_told_by_marks => {
-            vm.only(numbered(scene, narrated_position, &caption))
+            let cause = premise(scene, narrated_position);
+            NarrationVm { cause, ..vm.only(numbered(scene, narrated_position, &caption)) }
         }
         Some(caption) if playback.is_playing_on() => {
             vm.headed_by(caption, description.render(locale, description.headline))
@@ -226,6 +227,13 @@ fn with_captions(
 fn invites_fault(scene: Scene) -> bool {
     let mut actions = scene.run.timeline.inputs().interventions();
     scene.offers.actions.offers_load && actions.all(|(_, input)| input.is_load())
+}
+
+/// Returns the scenario's introduction at its first mark, because Learn opens it there.
+fn premise(scene: Scene, position: usize) -> Option<RichText> {
+    let first = scene.run.marks().next()?.position;
+    let text = crate::view_model::menu::script::caption(scene, 0)?;
+    (position == first && scene.run.origin.telling.is_touring).then(|| vec![Segment::Plain(text)])
 }
 
 /// Puts the number of the mark at `position` before its caption, such as `3/10`.

@@ -243,10 +243,8 @@ fn picture(store: &Store, number: usize, text: &[Paragraph], room: Size) -> Slid
     let network_size = Size::new(network_width, logs_size.height);
     let beside_network = Size::new(logs_size.width - network_width, logs_size.height);
     let caption = Vec::from_iter(text.iter().map(|it| it.text.clone())).join(" ");
-    let drawing = slide_drawing(store);
-    let bottom = if drawing.is_some() { SLIDE.height - DRAWING_HEIGHT } else { SLIDE.height };
-    let Caption { lines: caption_lines, is_cut } =
-        caption::lay_out(text, caption_corner, bottom as i32);
+    let (Caption { lines: caption_lines, is_cut }, drawing) =
+        text_and_drawing(store, text, caption_corner);
     SlideVm {
         number,
         name: format!("{:03}", number),
@@ -262,4 +260,21 @@ fn picture(store: &Store, number: usize, text: &[Paragraph], room: Size) -> Slid
         caption_lines,
         is_cut,
     }
+}
+
+/// Lays out the text above the slide's drawing. As on the screen, a card has the network only if its
+/// text leaves room.
+fn text_and_drawing(
+    store: &Store,
+    text: &[Paragraph],
+    corner: Point,
+) -> (Caption, Option<SlideDrawingVm>) {
+    let lay_out = |bottom: f64| caption::lay_out(text, corner, bottom as i32);
+    if let Some(drawing) = slide_drawing(store) {
+        let caption = lay_out(SLIDE.height - DRAWING_HEIGHT);
+        if !caption.is_cut || store.screen().network_place() != Some(NetworkPlace::Card) {
+            return (caption, Some(drawing));
+        }
+    }
+    (lay_out(SLIDE.height), None)
 }

@@ -186,12 +186,12 @@ fn a_scenario_with_steady_writes_has_one_numbered_caption_for_each_step() {
         store.reduce(Run::OpenScenario(id.to_owned()));
         let count = store.run.marks().count();
         for number in 1..=count {
-            store.complete(Time::Step);
             assert!(
                 headline(&store).starts_with(&format!("{number}/{count} · ")),
                 "{}",
                 headline(&store)
             );
+            store.complete(Time::Step);
         }
     }
 }

@@ -101,6 +101,8 @@ fn each_slide_brings_back_its_own_diagram() {
         tab.act(Select::Diagram(diagram));
         tab.act(Lecture::Add(Addition::Screen));
     }
+    let show = tab.store.view.notices.list().last().and_then(|notice| notice.offer.clone());
+    tab.act(show.expect("the notice offers to show the slide").action);
     for (index, diagram) in Diagram::ALL.into_iter().enumerate().rev() {
         tab.act(Lecture::Show(index));
         assert_eq!(shown(&tab), (diagram, vec![1, 7]));

@@ -36,7 +36,8 @@ fn the_names_of_the_lines_stay_the_same() {
         demonstration-steps 49 93
         undo main 49 main 51 0 demonstration
         selected 1
-        opened 2
+        diagram storage
+        focus-nodes 1
         tab network
         period 100 200
         key-steps false

@@ -5,7 +5,7 @@ use crate::store::base::prefs::{Motion, StopAt};
 use crate::store::base::{catalogue, stories};
 use crate::subject::Diagram;
 use crate::view_model::learn::library as library_vm;
-use crate::view_model::narration::narration;
+use crate::view_model::narration::{Offer, narration};
 use crate::view_model::page::header;
 use crate::view_model::page::start::next_buttons;
 use crate::view_model::rich_text::plain;
@@ -21,7 +21,8 @@ fn opened(id: &str) -> Store {
 
 fn text(store: &Store) -> String {
     let vm = narration(store.scene(), store.screen(), &store.playback, &store.selection);
-    format!("{} {}", plain(&vm.headline), plain(&vm.explanation))
+    let premise = plain(&vm.cause.unwrap_or_default());
+    format!("{premise} {} {}", plain(&vm.headline), plain(&vm.explanation))
 }
 
 /// Returns the start of each English caption.
@@ -97,7 +98,9 @@ fn stepping_and_playing_a_story_show_each_of_its_captions_and_nothing_else() {
         let (mut stepped, mut played) = (opened(id), opened(id));
         assert!((3..=7).contains(&expected.len()), "{id}");
         assert!(stepped.run.setup.notes.captions.iter().all(|it| it.text_in("zh") != &*it.text));
-        for caption in &expected {
+        assert!(text(&stepped).starts_with(expected[0]), "{id}: {}", text(&stepped));
+        let expected = &expected[1..];
+        for caption in expected {
             assert!(text(&stepped).contains(caption), "{id}: {}", text(&stepped));
             stepped.reduce(Time::Step);
         }
@@ -123,6 +126,7 @@ fn every_listed_incident_opens_with_a_link_to_its_report() {
     for item in incidents.scenarios {
         let store = opened(&item.id);
         let vm = narration(store.scene(), store.screen(), &store.playback, &store.selection);
-        assert!(vm.report.is_some() && vm.offer.is_none(), "{}", item.id);
+        let stays_in_story = matches!(vm.offer, None | Some(Offer::Compare));
+        assert!(vm.report.is_some() && stays_in_story, "{}", item.id);
     }
 }
