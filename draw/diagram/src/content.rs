@@ -13,6 +13,7 @@ pub mod meaning;
 pub mod message_fields;
 pub mod palette;
 pub mod partition;
+pub mod probes;
 pub mod recent;
 pub mod style;
 pub mod subject;

@@ -26,6 +26,7 @@ pub(crate) mod curve;
 mod folds;
 pub(crate) mod geometry;
 pub(crate) mod history;
+pub(crate) mod probes;
 pub(crate) mod ring;
 pub(crate) mod routes;
 pub(crate) mod rows;

@@ -32,7 +32,7 @@ pub use content::screen_reader::{DiagramTextVm, TableVm};
 pub use content::sequence::MessageWords;
 pub use content::{
     context, disclosure, focus, highlights, inspected, labels, meaning, message_fields, palette,
-    partition, recent, style, subject, transit,
+    partition, probes, recent, style, subject, transit,
 };
 pub use font::Font;
 pub use layout::arrangement::{Arrangement, CellSize, Folding, LaneForm};
@@ -65,6 +65,11 @@ pub fn from_context(context: &DiagramContext, size: PaneSize) -> DiagramVm {
         vm.text = Rc::new(screen_reader::text(&full, &layout.columns.spans()));
     }
     vm
+}
+
+/// Draws the Backoff diagram.
+pub fn backoff(context: &probes::ProbesContext, size: PaneSize) -> DiagramVm {
+    marks::probes::draw(context, size)
 }
 
 /// Draws the network for `context`.

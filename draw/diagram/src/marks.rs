@@ -7,6 +7,7 @@ mod placed;
 
 pub(crate) mod mark;
 pub(crate) mod network;
+pub(crate) mod probes;
 pub mod sequence;
 pub(crate) mod symbol;
 pub(crate) mod traffic;

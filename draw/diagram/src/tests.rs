@@ -6,6 +6,7 @@ mod load;
 mod messages;
 mod network;
 mod places;
+mod probes;
 mod random;
 mod repairs;
 mod side;

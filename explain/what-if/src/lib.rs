@@ -1,5 +1,5 @@
-//! Plays copies of a cluster, to find out what would happen: which inputs cause a [rejection], and
-//! how a backoff would go under the other probe [strategies].
+//! Finds out what would happen in a cluster: which inputs cause a [rejection], and how a backoff
+//! would go under the other probe [strategies].
 #![allow(missing_docs, reason = "a name that explains itself needs no comment")]
 #![forbid(unsafe_code)]
 

@@ -1,190 +1,248 @@
-//! Replays one backoff of a run under each probe strategy.
+//! Computes one backoff of a run under each probe strategy, from the two logs at its first
+//! rejection.
+mod finder;
 
-use cluster::event::{Event, LogEvent, NodeEvent};
-use cluster::input::{Input, Setting};
-use raft_core::{Index, NodeId, ProbeStrategy, ProgressState, Term};
-use timeline::lab::Lab;
-use timeline::{EventKinds, SEARCH_LIMIT, Timeline};
+use cluster::Cluster;
+use raft_core::{EntryId, Index, NodeId, ProbeStrategy, ProgressState, RaftLog, Storage, Term};
+use timeline::journal::Rejection;
 
-/// Maximum number of inputs that a strategy gets to find the matching entry.
-const MAX_REPLAY_INPUTS: usize = 20_000;
-/// Maximum number of steps with a rejection that are searched for the start of a backoff.
-const MAX_REJECTION_STEPS: usize = 1_000;
+pub use finder::{Finder, Search};
 
-/// One backoff, replayed under all probe strategies.
+/// The number of entries on each side of the probed ones that a comparison keeps.
+const CONTEXT: Index = 16;
+
+/// A way to move `Next` after a rejection.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Strategy {
+    /// A strategy that a run can use.
+    Setting(ProbeStrategy),
+    /// The optimization in section 5.3 of the paper. The follower names its conflicting term and
+    /// the first index of that term, and `Next` goes there.
+    ConflictingTerm,
+}
+
+impl Strategy {
+    pub const ALL: [Self; 4] = [
+        Self::Setting(ProbeStrategy::Decrement),
+        Self::Setting(ProbeStrategy::LastIndex),
+        Self::ConflictingTerm,
+        Self::Setting(ProbeStrategy::TermHint),
+    ];
+}
+
+/// One backoff under all strategies.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BackoffComparison {
     pub leader: NodeId,
     pub follower: NodeId,
-    /// The index and term of the leader's entries in the probed range, before the first rejection.
-    pub leader_log: Vec<(Index, Term)>,
-    /// The index and term of the follower's entries in the same range, at the same time.
-    pub follower_log: Vec<(Index, Term)>,
-    /// The lowest index that any strategy probes, and the highest value of `Next`.
-    pub probed_range: (Index, Index),
-    /// The strategy that the run itself used.
-    pub actual: ProbeStrategy,
-    pub replays: Vec<Replay>,
+    /// The leader's term.
+    pub term: Term,
+    /// The position of the step in which the follower first rejects.
+    pub position: usize,
+    pub leader_log: Terms,
+    pub follower_log: Terms,
+    /// The strategy that the run itself uses.
+    pub actual: Strategy,
+    /// Whether the `Progress` is in Replicate, in which the leader ignores hints.
+    pub is_replicating: bool,
+    /// The course of the backoff for each of [`Strategy::ALL`].
+    pub courses: [Course; 4],
 }
 
-/// The course of a backoff under one probe strategy.
+/// The terms of the entries around those that are probed.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Replay {
-    pub probe: ProbeStrategy,
-    /// For each rejection that moved `Next`, the rejected index and `Next` before and after.
-    pub rejections: Vec<(Index, [Index; 2])>,
-    pub ending: Ending,
+pub struct Terms {
+    /// The last compacted index, or 0.
+    pub compacted: Index,
+    /// The last index of the whole log.
+    pub last: Index,
+    /// The index of the first of `terms`.
+    first: Index,
+    terms: Vec<Term>,
 }
 
-/// How a replayed backoff ends.
+/// The probes of one strategy. All but the last are rejected.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Course {
+    pub strategy: Strategy,
+    /// There is at least one.
+    pub rejections: Vec<RejectedProbe>,
+    /// Whether the leader has compacted the entry that the last probe would check, so that it sends
+    /// a snapshot instead.
+    pub needs_snapshot: bool,
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ending {
-    /// The follower accepted a probe, this many virtual milliseconds after the first rejection.
-    Accepted { ms: u64 },
-    /// The leader had compacted the entries, and sent a snapshot.
-    Snapshot,
-    /// The leader stepped down, or never heard from the follower.
-    Unfinished,
+pub struct RejectedProbe {
+    /// The index of the checked entry, which is the one before `Next`.
+    pub index: Index,
+    pub hint: Hint,
+    /// Where the rejection moves `Next`.
+    pub next: Index,
 }
 
-/// Where to look for the backoff to compare.
+/// What a follower's rejection says about its log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Search {
-    /// The latest rejection up to the current position, optionally by one follower.
-    Latest(Option<NodeId>),
-    /// The first rejection after the current position, optionally by one follower.
-    Upcoming(Option<NodeId>),
+pub enum Hint {
+    None,
+    LastIndex(Index),
+    /// The first entry of the conflicting term.
+    FirstOfTerm(EntryId),
+    /// The last entry that can match. Its term is 0 if it is compacted, or if there is none.
+    Candidate(EntryId),
 }
 
-/// Identifies a series of backoffs. Its rejections all happen while `Match` stays the same in one
-/// term.
-#[derive(Clone, Copy, PartialEq, Eq)]
-struct Probing {
-    leader: NodeId,
-    follower: NodeId,
-    term: Term,
-    matched: Index,
-}
-
-/// Finds a backoff in `run` and replays it from the moment before its first rejection.
-pub fn compare(run: &Timeline, search: Search) -> Option<BackoffComparison> {
-    let mut timeline = run.clone();
-    let follower = match search {
-        Search::Latest(follower) => follower,
-        Search::Upcoming(follower) => {
-            (0..SEARCH_LIMIT)
-                .find(|_| timeline.step() && rejection(&timeline, follower).is_some())?;
-            follower
-        }
-    };
-    let (backoff, position) = first_rejection(&mut timeline, follower)?;
-    let delivery = timeline.inputs().get(position - 1)?;
-    timeline.seek(position - 1);
-    let lab = timeline.lab();
-    let replays = ProbeStrategy::ALL.map(|probe| replay(lab, &delivery, backoff, probe));
-    let moves = || replays.iter().flat_map(|replay| &replay.rejections);
-    let low = moves().map(|(_, [_, after])| after - 1).min().unwrap_or(backoff.matched);
-    let high = moves().map(|(rejected, [before, _])| *before.max(rejected)).max().unwrap_or(low);
-    let log = |node| {
-        let entries = lab.entries(node, low.max(1)..=high.max(1));
-        let entries = entries.iter().filter(|entry| entry.index <= high);
-        entries.map(|entry| (entry.index, entry.term)).collect()
-    };
-    Some(BackoffComparison {
-        leader: backoff.leader,
-        follower: backoff.follower,
-        leader_log: log(backoff.leader),
-        follower_log: log(backoff.follower),
-        probed_range: (low, high),
-        actual: lab.probe(),
-        replays: replays.into(),
-    })
-}
-
-/// Returns the latest backoff up to the timeline's position, and the position after its first
-/// rejection. Moves the timeline.
-fn first_rejection(timeline: &mut Timeline, follower: Option<NodeId>) -> Option<(Probing, usize)> {
-    let summaries = timeline.summaries().clone();
-    let has_rejection = |at: &usize| summaries.at(*at).kinds.contains(EventKinds::REJECT);
-    let positions = (1..=timeline.position()).rev().filter(has_rejection);
-    let mut found: Option<(Probing, usize)> = None;
-    for position in positions.take(MAX_REJECTION_STEPS) {
-        timeline.seek(position);
-        let latest = found.map(|(backoff, _)| backoff);
-        match rejection(timeline, latest.map(|it| it.follower).or(follower)) {
-            Some(backoff) if latest.is_none_or(|it| it == backoff) => {
-                found = Some((backoff, position));
-            }
-            Some(_) => break,
-            None => {}
-        }
-    }
-    found
-}
-
-/// Returns the backoff to which the current step's rejection belongs. If `only` is set, ignores
-/// other followers. Also ignores a rejection at or below `Match`, because the leader has already
-/// found the matching entry.
-fn rejection(timeline: &Timeline, only: Option<NodeId>) -> Option<Probing> {
-    timeline.events().iter().find_map(|event| {
-        let Event::Log(LogEvent::AppRejected { follower, leader, index, .. }) = *event else {
+impl BackoffComparison {
+    /// Returns `None` if the leader does not react to `rejection`, or can never find a match.
+    fn new(
+        cluster: &Cluster,
+        follower: NodeId,
+        rejection: &Rejection,
+        position: usize,
+    ) -> Option<Self> {
+        let Rejection { leader, term, index, .. } = *rejection;
+        let sender = cluster.raft(leader).filter(|it| it.term() == term && it.lead() == leader)?;
+        let progress = sender.trk().progress().get(follower)?;
+        let is_replicating = progress.state == ProgressState::Replicate;
+        let is_awaited = progress.state == ProgressState::Probe && progress.next == index + 1;
+        let logs = Logs { leader: sender.log(), follower: cluster.raft(follower)?.log() };
+        // A follower that has lost its disk lacks even the entry at `Match`.
+        if !(is_replicating || is_awaited) || !logs.rejects(index) || logs.rejects(progress.matched)
+        {
             return None;
-        };
-        let nodes = timeline.lab().nodes();
-        let sender = nodes.iter().find(|node| node.id == leader)?;
-        let row = sender.progress.iter().find(|row| row.follower == follower)?;
-        (only.is_none_or(|id| id == follower) && index > row.matched).then_some(Probing {
+        }
+        let courses =
+            Strategy::ALL.map(|it| logs.course(it, index, progress.matched, is_replicating));
+        let lowest = courses.iter().map(Course::last_index).min()?;
+        let range = (lowest.saturating_sub(CONTEXT), index + CONTEXT);
+        Some(BackoffComparison {
             leader,
             follower,
-            term: sender.term,
-            matched: row.matched,
+            term,
+            position,
+            leader_log: Terms::of(logs.leader, range),
+            follower_log: Terms::of(logs.follower, range),
+            actual: Strategy::Setting(rejection.strategy?),
+            is_replicating,
+            courses,
         })
-    })
+    }
+
+    /// Returns the index that the first probe checks, which is the same for all strategies.
+    pub fn first_index(&self) -> Index {
+        self.courses[0].rejections[0].index
+    }
+
+    /// Returns the number of probes of the slowest strategy.
+    pub fn probe_count(&self) -> usize {
+        self.courses.iter().map(Course::probe_count).max().unwrap_or(0)
+    }
 }
 
-/// Switches a copy of `lab` to one strategy, applies the input that delivers the first rejected
-/// message, and lets virtual time pass until the backoff ends.
-fn replay(lab: &Lab, delivery: &Input, backoff: Probing, probe: ProbeStrategy) -> Replay {
-    let mut lab = lab.clone();
-    for input in [&Input::Set(Setting::Probe(probe)), delivery, &Input::SetClock { on: true }] {
-        lab.apply(input);
+impl Course {
+    /// Returns the number of probes. A snapshot counts as the last one.
+    pub fn probe_count(&self) -> usize {
+        self.rejections.len() + 1
     }
-    let (start_ms, mut rejections) = (lab.now_ms(), Vec::new());
-    let pair = (backoff.leader, backoff.follower);
-    let mut ending = None;
-    for _ in 0..MAX_REPLAY_INPUTS {
-        if ending.is_some() || lab.peek().is_none() {
-            break;
+
+    /// Returns the index that the last probe checks.
+    pub fn last_index(&self) -> Index {
+        self.rejections.last().map_or(0, |it| it.next - 1)
+    }
+}
+
+impl Hint {
+    /// Returns the index of the follower's entry that the hint names.
+    pub fn index(self) -> Option<Index> {
+        match self {
+            Hint::None => None,
+            Hint::LastIndex(index) => Some(index),
+            Hint::FirstOfTerm(entry) | Hint::Candidate(entry) => Some(entry.index),
         }
-        for event in lab.apply(&Input::Next) {
-            match event {
-                Event::Log(LogEvent::RejectHandled {
-                    leader,
-                    follower,
-                    rejected,
-                    next_before,
-                    next_after,
-                    stale: false,
-                    ..
-                }) if (leader, follower) == pair => {
-                    rejections.push((rejected, [next_before, next_after]));
-                }
-                Event::Log(LogEvent::ProgressChanged { leader, follower, before, after })
-                    if (leader, follower) == pair && before.state != after.state =>
-                {
-                    let ms = lab.now_ms() - start_ms;
-                    ending = ending.or(match after.state {
-                        ProgressState::Replicate => Some(Ending::Accepted { ms }),
-                        ProgressState::Snapshot => Some(Ending::Snapshot),
-                        ProgressState::Probe => None,
-                    });
-                }
-                Event::Node(NodeEvent::RoleChanged { node, .. }) if node == backoff.leader => {
-                    ending = Some(Ending::Unfinished);
-                }
-                _ => {}
+    }
+}
+
+impl Terms {
+    fn of(log: &RaftLog<impl Storage>, (low, high): (Index, Index)) -> Self {
+        let (first, last) = (low.max(log.first_index()), log.last_index());
+        let terms = (first..=high).map_while(|index| log.term(index).ok()).collect();
+        Terms { compacted: log.first_index() - 1, last, first, terms }
+    }
+
+    /// Returns the term of an entry, unless it is compacted, missing or far from all probes.
+    pub fn at(&self, index: Index) -> Option<Term> {
+        self.terms.get(index.checked_sub(self.first)? as usize).copied()
+    }
+
+    pub fn all(&self) -> &[Term] {
+        &self.terms
+    }
+}
+
+struct Logs<'a, S> {
+    leader: &'a RaftLog<S>,
+    follower: &'a RaftLog<S>,
+}
+
+impl<S: Storage> Logs<'_, S> {
+    /// Returns whether the leader can probe at `index`, and the follower then rejects.
+    fn rejects(&self, index: Index) -> bool {
+        let differs = |term| self.follower.term(index) != Ok(term);
+        index >= self.follower.committed() && self.leader.term(index).is_ok_and(differs)
+    }
+
+    /// Probes from `index` downwards, until the follower accepts or the leader needs a snapshot.
+    fn course(
+        &self,
+        strategy: Strategy,
+        mut index: Index,
+        matched: Index,
+        is_replicating: bool,
+    ) -> Course {
+        let mut rejections = Vec::new();
+        while self.rejects(index) {
+            let hint = self.hint(strategy, index);
+            let by_hint = self.next_by(hint).min(index);
+            let next = match strategy {
+                Strategy::ConflictingTerm => by_hint,
+                Strategy::Setting(_) if is_replicating => matched + 1,
+                Strategy::Setting(_) => by_hint.max(matched + 1),
+            };
+            rejections.push(RejectedProbe { index, hint, next });
+            index = next - 1;
+        }
+        Course { strategy, rejections, needs_snapshot: self.leader.term(index).is_err() }
+    }
+
+    /// Returns the hint with which the follower rejects a probe at `index`.
+    fn hint(&self, strategy: Strategy, index: Index) -> Hint {
+        let (log, last) = (self.follower, self.follower.last_index());
+        match (strategy, log.term(index)) {
+            (Strategy::Setting(ProbeStrategy::Decrement), _) => Hint::None,
+            (Strategy::Setting(ProbeStrategy::TermHint), _) => {
+                let term = self.leader.term(index).unwrap_or(0);
+                Hint::Candidate(log.find_conflict_by_term(index.min(last), term))
+            }
+            (Strategy::ConflictingTerm, Ok(term)) => {
+                let earlier = (log.first_index()..index).rev();
+                let first = earlier.take_while(|it| log.term(*it) == Ok(term)).last();
+                Hint::FirstOfTerm(EntryId { index: first.unwrap_or(index), term })
+            }
+            (Strategy::ConflictingTerm | Strategy::Setting(ProbeStrategy::LastIndex), _) => {
+                Hint::LastIndex(last)
             }
         }
     }
-    Replay { probe, rejections, ending: ending.unwrap_or(Ending::Unfinished) }
+
+    /// Returns the highest value of `Next` that a hint leaves possible.
+    fn next_by(&self, hint: Hint) -> Index {
+        match hint {
+            Hint::None => Index::MAX,
+            Hint::LastIndex(index) | Hint::Candidate(EntryId { index, term: 0 }) => index + 1,
+            Hint::FirstOfTerm(entry) => entry.index,
+            Hint::Candidate(entry) => {
+                self.leader.find_conflict_by_term(entry.index, entry.term).index + 1
+            }
+        }
+    }
 }

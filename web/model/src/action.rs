@@ -149,6 +149,8 @@ pub enum Select {
     ToggleFocusOfSelected,
     /// Shows the probes of Backoff up to the one with this number. `None` shows all.
     Probe(Option<usize>),
+    /// Makes this follower the focus of the Backoff diagram.
+    BackoffOf(u64),
     /// Selects the follower whose Progress is shown in detail.
     Follower(Option<u64>),
     /// Pins the Node tab to this node. With `None`, the tab shows the node that acted in each step.
@@ -403,7 +405,7 @@ pub enum Run {
         logs: String,
         reason: String,
     },
-    /// Opens the comparison panel and replays the latest backoff under each probe strategy.
+    /// Pauses and opens the Backoff diagram for the backoff that the narration is about.
     CompareStrategies,
     /// Shows the branch with this index next to the current run. `None` ends the comparison.
     CompareBranch(Option<usize>),

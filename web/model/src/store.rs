@@ -314,9 +314,6 @@ impl Store {
         let (locale, lesson) = (self.locale(), self.study.lesson.as_mut());
         let translation = lesson.and_then(|lesson| lesson.request_translation(locale));
         self.effects.extend(translation);
-        if self.run.panels.comparison.is_pending() {
-            self.refresh_comparison();
-        }
     }
 
     /// Records new work on the lesson in the progress, and clears outdated redo history. Every

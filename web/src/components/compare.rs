@@ -1,6 +1,5 @@
 //! The comparison panel.
 mod setting;
-mod strategies;
 
 use crate::components::widgets::button::on_click;
 use crate::components::widgets::picker::{Picker, picker};
@@ -15,15 +14,9 @@ type Props = crate::components::widgets::props::Props<CompareVm>;
 /// Renders the comparison panel.
 pub(crate) fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
-    let setting = |is_first| match &vm.setting {
-        Some(vm) if vm.is_first == is_first => setting::section(vm, props),
-        _ => Html::default(),
-    };
     let body = html! {
         <>
-            { setting(true) }
-            { strategies::section(&vm.strategies, props) }
-            { setting(false) }
+            { for vm.setting.iter().map(|it| setting::section(it, props)) }
             <h3>{ props.text(keys::COMPARE_BRANCHES) }</h3>
             if vm.branches.len() < 2 {
                 <p class="note">{ props.text(keys::COMPARE_NO_BRANCHES) }</p>

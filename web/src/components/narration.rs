@@ -73,7 +73,7 @@ pub(crate) fn offer(offer: Offer, locale: Locale, dispatch: &Callback<Action>) -
             "›",
             Time::SkipToRejection,
         ),
-        Offer::ShowBackoff(position) => show_backoff(position, locale),
+        Offer::ShowBackoff => show_backoff(locale),
         Offer::Inside => {
             Button::new("look-inside", locale.get(keys::START_INSIDE), "", View::OpenTab(Tab::Node))
         }
@@ -89,9 +89,9 @@ pub(crate) fn offer(offer: Offer, locale: Locale, dispatch: &Callback<Action>) -
     button.primary(!matches!(offer, Offer::Inside | Offer::Follow | Offer::Fork)).render(dispatch)
 }
 
-/// Returns the button that goes back to the backoff at `position`.
-pub(crate) fn show_backoff(position: usize, locale: Locale) -> Button {
-    Button::new("show-backoff", locale.get(keys::REJECTION_RETURN), "", Time::Seek(position))
+/// Returns the button that opens the Backoff diagram.
+pub(crate) fn show_backoff(locale: Locale) -> Button {
+    Button::new("show-backoff", locale.get(keys::REJECTION_RETURN), "", Run::CompareStrategies)
 }
 
 /// Renders the headline in large type, optionally followed by an explanation and a button. A

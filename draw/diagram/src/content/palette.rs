@@ -52,7 +52,7 @@ impl Palette {
         Palette::of_terms(runs.into_iter().chain(removed).chain(current).collect())
     }
 
-    fn of_terms(mut terms: Vec<Term>) -> Self {
+    pub(super) fn of_terms(mut terms: Vec<Term>) -> Self {
         terms.sort_unstable();
         terms.dedup();
         let mut hues: Vec<(Term, Hue)> = Vec::new();

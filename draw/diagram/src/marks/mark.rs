@@ -44,6 +44,10 @@ pub enum Role {
     /// The letter of a part of a backoff.
     Letter,
     Search,
+    /// The dot on the entry that a hint names.
+    Hint,
+    /// A button in the Backoff diagram.
+    Choice,
     Caption,
     Client,
     Ready,
@@ -107,6 +111,8 @@ impl Role {
             Role::Check => "log-check",
             Role::Letter => "letter",
             Role::Search => "log-search",
+            Role::Hint => "log-hint",
+            Role::Choice => "drawn-button",
             Role::Caption => "lane-caption",
             Role::Client => "exchange",
             Role::Ready => "pending-ready",
@@ -158,6 +164,9 @@ pub enum Target {
     Expand(Index, Index),
     /// Answers the question with this index.
     Answer(Index),
+    /// Shows the backoff of this follower.
+    Follower(NodeId),
+    CauseRejection,
     Message(u64),
     Node(NodeId),
     /// Opens the controls of the link between two nodes.

@@ -1,4 +1,4 @@
-//! Tests *Cause a rejection* and the comparison of probe strategies with the mouse.
+//! Tests *Cause a rejection* and the Backoff diagram with the mouse.
 
 use crate::app::App;
 use e2e::moments::NODE_COUNTS;
@@ -71,23 +71,15 @@ async fn a_rejection_stops_four_times_and_its_hint_moves_next_back() -> Result {
 }
 
 #[tokio::test]
-async fn compare_counts_the_rejections_of_each_strategy() -> Result {
+async fn the_backoff_diagram_counts_the_rejections_of_each_strategy() -> Result {
     let app = open_rejection(3).await?;
     app.click("compare-rejection").await?;
-    app.until(|view| view.has("repairs")).await?;
-    let counts = async |name: &str| -> Result<Vec<u64>> {
-        let texts = app.page.texts(&format!("[data-name={name}]")).await?;
-        Ok(texts.iter().filter_map(|text| text.parse().ok()).collect())
-    };
-    let (rejections, round_trips) = (counts("rejections").await?, counts("round-trips").await?);
-    assert_eq!((rejections.len(), round_trips.len()), (3, 3));
-    for (rejections, round_trips) in rejections.iter().zip(&round_trips) {
-        assert!(0 < *rejections && rejections < round_trips, "{rejections}, {round_trips}");
-    }
-    assert!(
-        rejections.iter().min() < rejections.iter().max(),
-        "the hint saves rejections: {rejections:?}"
-    );
+    app.wait_for_text("position", "probe 5 of 5").await?;
+    let counts = async || app.page.texts(".logs .count-result text:first-of-type").await;
+    assert_eq!(counts().await?, ["4", "4", "1", "1"]);
+    app.click("step").await?;
+    app.wait_for_text("position", "probe 1 of 5").await?;
+    assert_eq!(counts().await?, ["1"; 4]);
     app.expect_accessible().await?;
     app.finish().await
 }

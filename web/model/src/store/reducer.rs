@@ -11,6 +11,7 @@ mod linked_result;
 mod load;
 mod open;
 mod parts;
+mod probes;
 mod reset;
 pub(super) mod restore;
 mod routing;

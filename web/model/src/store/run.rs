@@ -41,6 +41,7 @@ use stops::Outline;
 use timeline::Timeline;
 use timeline::lab::Lab;
 use undo::UndoStack;
+use what_if::strategies::Finder;
 
 /// A run and everything derived from it.
 pub struct RunState {
@@ -70,13 +71,14 @@ pub struct UserActivity {
     pub proposal_count: u64,
 }
 
-/// The caches of the narration, the history and the stops.
+/// The caches of the narration, the history, the stops and the backoffs.
 #[derive(Default)]
 struct Readers {
     explanation: Explanation,
     narrator: RefCell<Narrator>,
     history: RefCell<HistoryReader>,
     outline: RefCell<Outline>,
+    backoffs: RefCell<Finder>,
 }
 
 /// What the tabs and the panels show of a run.

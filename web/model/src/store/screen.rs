@@ -1,6 +1,7 @@
 //! What is on screen: the controls that the mode offers, combined with what the user has opened and
 //! selected.
 
+pub(crate) mod backoff;
 mod capture;
 pub(super) mod choices;
 pub(super) mod current_mode;

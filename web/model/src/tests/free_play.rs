@@ -180,10 +180,8 @@ fn after_a_caused_rejection_one_button_returns_to_the_backoff() {
     let mut store = Store::fresh();
     store.reduce(Command::CauseRejection);
     store.watch_playback();
-    let Some(Offer::ShowBackoff(position)) = told(&store).offer else {
-        panic!("{:?} is offered", told(&store).offer);
-    };
-    store.reduce(Time::Seek(position));
-    assert!(plain(&told(&store).headline).contains("moves Next back"));
-    assert_eq!(drawn(&store).all(Role::Backoff).count(), 1);
+    assert_eq!(told(&store).offer, Some(Offer::ShowBackoff));
+    store.reduce(crate::action::Run::CompareStrategies);
+    assert!(plain(&told(&store).headline).contains("rejects 1 probe with Term hint"));
+    assert_eq!(drawn(&store).all(Role::Result).count(), 4);
 }

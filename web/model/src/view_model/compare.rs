@@ -1,8 +1,7 @@
-//! The comparison panel. It compares probe strategies on the same logs, and the current run with a
-//! branch at the same position or with one setting changed.
+//! The comparison panel. It compares the current run with a branch at the same position, or with
+//! one setting changed.
 pub mod mini_log;
 pub mod setting;
-pub mod strategies;
 
 use super::labels::{self, Choice, time};
 use crate::action::{Action, Run, Time};
@@ -13,7 +12,6 @@ use crate::view_model::menu::branch_name;
 use ::narration::events;
 use cluster::view::NodeView;
 use mini_log::{IndexWindow, MiniLogVm};
-use strategies::StrategiesVm;
 use timeline::{Timeline, diff};
 
 /// The content of the comparison panel.
@@ -23,7 +21,6 @@ pub struct CompareVm {
     pub branches: Vec<Choice>,
     /// The comparison with the selected branch.
     pub branch: Option<BranchVm>,
-    pub strategies: StrategiesVm,
     pub setting: Option<setting::SettingVm>,
 }
 
@@ -71,12 +68,10 @@ pub fn compare(scene: Scene, screen: Screen) -> CompareVm {
         selected: selected_branch == Some(number),
         action: Action::Run(Run::CompareBranch(Some(number))),
     });
-    let shows_chart = screen.has_chart_tab() || screen.has_chart_as_timeline();
     CompareVm {
         branches: std::iter::once(none).chain(branches).collect(),
         branch: compared.map(|branch| compare_with_branch(scene, &branch.timeline)),
-        strategies: strategies::strategies(scene, screen),
-        setting: setting::setting(scene, shows_chart, screen.chart_width()),
+        setting: setting::setting(scene, screen.chart_width()),
     }
 }
 

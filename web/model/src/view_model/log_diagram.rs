@@ -2,6 +2,7 @@
 pub(super) mod highlights;
 pub(super) mod inspected;
 mod named;
+mod probes;
 #[cfg(test)]
 mod tests;
 
@@ -28,7 +29,7 @@ use diagram::disclosure::{Disclosure, Quiz};
 use diagram::focus::acting_nodes;
 use diagram::inspected::Inspected;
 use diagram::recent::Recent;
-use diagram::subject::Subject;
+use diagram::subject::{Diagram, Subject};
 use diagram::transit::Traffic;
 use diagram::{AnimationTiming, Demand, DiagramVm, MAX_LARGE_LANES, PaneSize, from_context};
 use named::{featured_on_slide, named_writes, quoted_entries, removal_on_slide};
@@ -48,7 +49,11 @@ pub fn log_diagram(store: &Store, size: PaneSize) -> DiagramVm {
     let context = context(store);
     let network = network_diagram(store, &context);
     let timing = timing(store.scene(), &store.playback);
-    DiagramVm { timing, network, ..logs(store, context, size) }
+    let lanes = match store.screen().diagram().diagram {
+        Diagram::Backoff => probes::backoff_diagram(store.scene(), store.screen(), size),
+        _ => logs(store, context, size),
+    };
+    DiagramVm { timing, network, ..lanes }
 }
 
 /// Draws the logs. Beside the source, they are those that the selected call finds.

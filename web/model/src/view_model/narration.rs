@@ -2,6 +2,7 @@
 //! try next. The `narration` crate chooses the sentences.
 
 mod incident;
+mod probes;
 mod telling;
 #[cfg(test)]
 mod tests;
@@ -26,7 +27,7 @@ use telling::Telling;
 pub use incident::ReportVm;
 
 /// The narration of the last step.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct NarrationVm {
     /// The sentences about the events that led to the headline in the same step.
     pub cause: Option<RichText>,
@@ -81,8 +82,8 @@ pub enum Offer {
     CauseRejection,
     /// Runs ahead to the rejection that must follow the restart of a lagging follower.
     SkipToRejection,
-    /// Returns to the given step, in which the leader backs off after *Cause a rejection*.
-    ShowBackoff(usize),
+    /// Opens the Backoff diagram after *Cause a rejection*.
+    ShowBackoff,
     /// Opens the drawing of a node's inside after the first demonstration.
     Inside,
     /// Follows the write of the first demonstration through the source.
@@ -91,8 +92,20 @@ pub enum Offer {
     Heal,
 }
 
-/// Builds the narration for the current position.
+/// Builds the narration for the current position, or for the probe in the Backoff diagram.
 pub fn narration(
+    scene: Scene,
+    screen: Screen,
+    playback: &Playback,
+    selection: &Selection,
+) -> NarrationVm {
+    match screen.narrated_backoff(playback) {
+        Some(shown) => probes::narration(screen.probes(&shown), playback),
+        None => narration_of_step(scene, screen, playback, selection),
+    }
+}
+
+fn narration_of_step(
     scene: Scene,
     screen: Screen,
     playback: &Playback,
@@ -260,8 +273,8 @@ fn offer(
     } else if scene.run.has_tour_ahead() && !is_about_backoff() {
         // Anything else would lead away from the story.
         None
-    } else if let Some(position) = scene.run.finished_backoff() {
-        Some(Offer::ShowBackoff(position))
+    } else if screen.offers_backoff() {
+        Some(Offer::ShowBackoff)
     } else if scene.run.finished_start_action() == Some(StartAction::FollowProposal) {
         // Another demonstration offers to heal the network.
         let next = if screen.shows_node_tab() { Offer::Follow } else { Offer::Inside };
@@ -270,7 +283,7 @@ fn offer(
         Some(Offer::CauseRejection)
     } else if is_at_end && restarts_behind(scene) {
         Some(Offer::SkipToRejection)
-    } else if scene.lab().is_interactive() && is_about_backoff() {
+    } else if screen.can_open_backoff() && !screen.hides_open_backoffs() && is_about_backoff() {
         Some(Offer::Compare)
     } else {
         let can_heal = scene.accepts_input && scene.run.has_cut_link();

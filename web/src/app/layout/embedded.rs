@@ -64,8 +64,8 @@ impl Layout<'_> {
         let store = self.store;
         let button = if store.has_left_question() {
             self.return_to_card().primary(true)
-        } else if let Some(position) = store.run.finished_backoff() {
-            narration::show_backoff(position, self.locale)
+        } else if store.screen().offers_backoff() {
+            narration::show_backoff(self.locale)
         } else if self.offers.actions.has_toolbar && store.run.has_cut_link() {
             Button::new("heal", store.text(keys::DEED_HEAL), "H", Command::Heal)
         } else {

@@ -102,6 +102,7 @@ impl Layout<'_> {
         };
         let vm = view_model::playback::controls::playback_controls(
             self.store.scene(),
+            self.store.screen(),
             &self.store.playback,
             options,
         );

@@ -193,10 +193,10 @@ impl Layout<'_> {
                 let vm = &self.narration;
                 let caption = script::narrated_caption(store);
                 let explanation = if vm.is_authored { None } else { caption };
-                let backoff = store.run.finished_backoff();
+                let has_backoff = store.screen().offers_backoff();
                 self.sentence(
                     explanation,
-                    backoff.map(|it| narration::show_backoff(it, self.locale)),
+                    has_backoff.then(|| narration::show_backoff(self.locale)),
                 )
             }
             _ => {

@@ -14,7 +14,6 @@ use yew::prelude::*;
 pub(super) fn section(vm: &SettingVm, props: &Props) -> Html {
     html! {
         <div class="setting-comparison">
-            if !vm.is_first { <h3>{ props.text(keys::COMPARE_SETTING) }</h3> }
             { picker(Picker::new("compare-setting", props.text(keys::COMPARE_REPLAY_WITH), &vm.choices, &props.dispatch)) }
             if let Some(vm) = &vm.result { { result(vm, props) } }
             <p class="note" role="status">{ vm.notes.join(" ") }</p>

@@ -51,19 +51,27 @@ pub(crate) fn svg(class: &'static str, drawing: &Drawing) -> Html {
     )
 }
 
-/// Like [`svg`], but the keyboard and screen readers reach the folds as buttons.
+/// Like [`svg`], but the keyboard and screen readers reach the folds and the drawn buttons.
 pub(super) fn svg_with_buttons(class: &'static str, drawing: &Drawing) -> Html {
     let Canvas { width, height, scale } = Canvas::of(drawing);
     let accessible = |it: &Group| {
         let mut tag = group(it);
-        if matches!(it.target, Some(Target::Expand(..))) {
-            tag.add_attribute("role", "button");
-            tag.add_attribute("tabindex", "0");
-            tag.add_attribute("aria-label", it.title.clone());
-            tag.add_attribute("data-name", "expand");
-        } else {
-            tag.add_attribute("aria-hidden", "true");
-        }
+        let name = match it.target {
+            Some(Target::Expand(..)) => "expand",
+            Some(Target::CauseRejection) => "offer-rejection",
+            Some(Target::Follower(_)) => {
+                tag.add_attribute("aria-pressed", (!it.variant.is_empty()).to_string());
+                "backoff-of"
+            }
+            _ => {
+                tag.add_attribute("aria-hidden", "true");
+                return Html::from(tag);
+            }
+        };
+        tag.add_attribute("role", "button");
+        tag.add_attribute("tabindex", "0");
+        tag.add_attribute("aria-label", it.title.clone());
+        tag.add_attribute("data-name", name);
         Html::from(tag)
     };
     html! {

@@ -2,7 +2,7 @@
 use crate::components::widgets::handlers::filter_map_event;
 use diagram::Target;
 use diagram::meaning::{Meaning, Named};
-use model::action::{Action, Hover, Select, Study, Why};
+use model::action::{Action, Command, Hover, Select, Study, Why};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -10,6 +10,8 @@ const WHY: &str = "data-why";
 const DEFINE: &str = "data-define";
 const EXPAND: &str = "data-expand";
 const ANSWER: &str = "data-answer";
+const FOLLOWER: &str = "data-follower";
+const CAUSE: &str = "data-cause";
 const MESSAGE: &str = "data-message";
 const NODE: &str = "data-ring-node";
 const LINK: &str = "data-link";
@@ -21,6 +23,8 @@ pub(super) fn target_attribute(target: Target) -> (&'static str, String) {
         Target::Define(Named { node, meaning }) => (DEFINE, format!("{node} {meaning:?}")),
         Target::Expand(first, last) => (EXPAND, format!("{first}-{last}")),
         Target::Answer(index) => (ANSWER, index.to_string()),
+        Target::Follower(node) => (FOLLOWER, node.to_string()),
+        Target::CauseRejection => (CAUSE, String::new()),
         Target::Message(id) => (MESSAGE, id.to_string()),
         Target::Node(node) => (NODE, node.to_string()),
         Target::Link(a, b) => (LINK, format!("{a}-{b}")),
@@ -47,7 +51,7 @@ pub(super) fn click_on_lane(event: &Event) -> Option<Action> {
     Some(if opens { Select::ToggleFocus(node) } else { Select::ClickNode(node) }.into())
 }
 
-/// Enter and Space activate a fold of the ruler.
+/// Enter and Space activate a fold or a button of the ruler.
 pub(super) fn on_key(event: KeyboardEvent) -> Option<Action> {
     if !matches!(&*event.key(), "Enter" | " ") {
         return None;
@@ -70,6 +74,10 @@ pub(in crate::components) fn action(event: &Event) -> Option<Action> {
         Some(Select::Expand(first.parse().ok()?..=last.parse().ok()?).into())
     } else if let Some(index) = attribute(event, ANSWER) {
         Some(Study::Answer(index).into())
+    } else if let Some(node) = attribute(event, FOLLOWER) {
+        Some(Select::BackoffOf(node.parse().ok()?).into())
+    } else if attribute(event, CAUSE).is_some() {
+        Some(Command::CauseRejection.into())
     } else if let Some(node) = attribute(event, NODE) {
         Some(Select::ClickNode(node.parse().ok()?).into())
     } else if let Some(ends) = attribute(event, LINK) {

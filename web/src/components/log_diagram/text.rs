@@ -8,7 +8,7 @@ use yew::prelude::*;
 pub(super) fn text(vm: &Rc<DiagramTextVm>) -> Html {
     html! {
         <div class="hidden" data-name="diagram-text">
-            { memo(vm.nodes.clone(), table) }
+            if !vm.nodes.rows.is_empty() { { memo(vm.nodes.clone(), table) } }
             if !vm.entries.rows.is_empty() { { memo(vm.entries.clone(), table) } }
             if !vm.evidence.is_empty() {
                 <ul>{ for vm.evidence.iter().map(|sentence| html! { <li>{ sentence }</li> }) }</ul>

@@ -201,7 +201,6 @@ impl Store {
             self.selection.diagram.take().map(|it| DiagramChoice::of(it.diagram));
         self.view.prefs.tabs.follow_run();
         self.player().show_position();
-        self.refresh_comparison();
         before
     }
 }

@@ -63,6 +63,10 @@ impl Store {
             Action::Command(command @ (Command::Load(_) | Command::ToggleRandomFaults)) => {
                 self.switch(command)
             }
+            Action::Command(command @ Command::CauseRejection) => {
+                self.commands().reduce(command);
+                self.show_caused_backoff();
+            }
             Action::Command(command) => self.commands().reduce(command),
             Action::Run(run) => self.reduce_run(run),
             Action::Study(study) => self.reduce_study(study),

@@ -62,6 +62,7 @@ impl Store {
                 }
             }
             Select::Probe(probe) => self.diagram_choice().probe = probe,
+            Select::BackoffOf(follower) => self.show_backoff_of(follower),
             Select::Follower(follower) => self.selection.follower = follower,
             Select::Inspect(node) => {
                 self.selection.inspect_node(&self.run, self.study.lesson.is_some(), node);

@@ -14,6 +14,9 @@ impl Store {
                 _ => None,
             };
         }
+        if self.reduce_probes(&time) {
+            return;
+        }
         let exponent = self.playback.speed(&self.run).exponent();
         match time {
             Time::Elapsed(ms) => self.animate(ms),

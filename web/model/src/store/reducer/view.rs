@@ -150,7 +150,6 @@ impl Store {
         if panel == Panel::Node && self.selection.node.is_none() {
             self.selection.node = self.selection.default_via(&self.run);
         }
-        self.refresh_comparison();
         if panel == Panel::Library {
             self.study.unconfirmed_deletion = None;
             self.view.library_topic = None;
@@ -248,21 +247,6 @@ impl Store {
             Export::Png if is_of_slide => self.start_export(Output::Png),
             Export::Svg if is_of_slide => self.start_export(Output::Svg),
             _ => self.effects.push(Effect::Export(export)),
-        }
-    }
-
-    /// Pauses and shows the current or latest backoff under each probe strategy.
-    pub(super) fn compare_strategies(&mut self) {
-        self.playback.pause();
-        self.view.show_panel(Panel::Compare, self.offers().panels);
-        self.refresh_comparison();
-    }
-
-    /// Compares the strategies again if the comparison panel is open.
-    pub(in crate::store) fn refresh_comparison(&mut self) {
-        if self.view.panel == Some(Panel::Compare) && self.lab().is_interactive() {
-            let depth = self.screen().depth();
-            self.run.replay_backoff(&self.selection, depth);
         }
     }
 }

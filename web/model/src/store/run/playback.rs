@@ -1,6 +1,7 @@
 //! Playback and its speed. Real time enters only through the `Elapsed` action.
 mod consequences;
 mod key_steps;
+mod probes;
 mod reading;
 mod rhythm;
 mod skip;

@@ -21,9 +21,6 @@ const MAX_PERIODS: usize = 4;
 #[derive(Clone, Debug, PartialEq)]
 pub struct SettingVm {
     pub choices: Vec<Choice>,
-    /// Whether it comes before the probe strategies, as it does for a user who comes from the
-    /// chart.
-    pub is_first: bool,
     /// The progress of the replay, the reason why there is none, or what it had to leave out.
     pub notes: Vec<String>,
     pub result: Option<ResultVm>,
@@ -41,7 +38,7 @@ pub struct ResultVm {
 }
 
 /// Returns `None` unless a client has written, because there would be no figures.
-pub(super) fn setting(scene: Scene, is_first: bool, width: f64) -> Option<SettingVm> {
+pub(super) fn setting(scene: Scene, width: f64) -> Option<SettingVm> {
     if !scene.reveals_outcomes {
         return None;
     }
@@ -55,7 +52,7 @@ pub(super) fn setting(scene: Scene, is_first: bool, width: f64) -> Option<Settin
                 (notes(scene, variation), variation.measurements.as_ref().and_then(compare))
             }
         };
-        Some(SettingVm { choices: choices(scene), is_first, notes, result })
+        Some(SettingVm { choices: choices(scene), notes, result })
     })?
 }
 

@@ -114,6 +114,6 @@ fn each_demonstration_ends_with_its_result() {
         x=1 is committed and applied on n1, n2. / n3 is still cut off from the leader. / Some(Inside)
         n3 has discarded entries 3–4 and caught up. / x=1 is committed and applied on every node. / Some(Compare)
         x=1 was lost with n1. / It was only in n1’s memory when it crashed. n2 is the new leader, in term 5. / None
-        n3 has discarded entries 3–4 and caught up. /  / Some(ShowBackoff(113))
+        n3 has discarded entries 3–4 and caught up. /  / Some(ShowBackoff)
     "#]].assert_eq(&String::from_iter(commands.map(result)));
 }

@@ -99,6 +99,9 @@ fn etcd_output(scene: Scene, timeline: &Timeline) -> Option<OutputVm> {
 
 /// Returns the caption of the step that the narration is about.
 pub fn narrated_caption(store: &Store) -> Option<String> {
+    if store.screen().narrated_backoff(&store.playback).is_some() {
+        return None;
+    }
     caption(store.scene(), store.playback.narrated_position(&store.run))
 }
 

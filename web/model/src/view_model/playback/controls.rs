@@ -6,6 +6,7 @@ use crate::store::base::speed::Speed;
 use crate::store::run::playback::Playback;
 use crate::store::run::selection::event_filter::EVENT_FILTERS;
 use crate::store::screen::Screen;
+use crate::store::screen::backoff::ShownBackoff;
 use crate::store::screen::view::ViewState;
 use crate::subject::Layer;
 use crate::view_model::Scene;
@@ -23,7 +24,7 @@ pub struct PlaybackControlsVm {
     pub step_is_primary: bool,
     /// Whether to show the step counter, which opens the playback panel.
     pub shows_counter: bool,
-    /// The number that URLs and the CLI use, such as `step 30`.
+    /// The number that URLs and the CLI use, such as `step 30`, or else `probe 3 of 8`.
     pub position: String,
     /// The counter's tooltip.
     pub title: String,
@@ -76,11 +77,12 @@ pub struct ControlOptions {
 /// Builds the playback controls.
 pub fn playback_controls(
     scene: Scene,
+    screen: Screen,
     playback: &Playback,
     options: ControlOptions,
 ) -> PlaybackControlsVm {
     let position = scene.position();
-    PlaybackControlsVm {
+    let of_run = PlaybackControlsVm {
         playing: playback.is_playing(),
         can_go_back: position > 0,
         actions_wait: options.actions_wait,
@@ -88,6 +90,16 @@ pub fn playback_controls(
         shows_counter: options.shows_counter,
         position: scene.fill(keys::TIME_STEP_NUMBER, args![position]),
         title: scene.fill(keys::TIME_STEP_TITLE, args![position]),
+    };
+    let Some(ShownBackoff { comparison, probe }) = screen.narrated_backoff(playback) else {
+        return of_run;
+    };
+    PlaybackControlsVm {
+        can_go_back: probe > 1,
+        actions_wait: false,
+        position: scene.fill(keys::PROBES_NUMBER, args![probe, count = comparison.probe_count()]),
+        title: scene.fill(keys::PROBES_NUMBER_TITLE, args![position]),
+        ..of_run
     }
 }
 
@@ -169,7 +181,7 @@ mod tests {
         let mut store = Store::with_options(&url);
         for stop in StopAt::ALL {
             store.reduce(View::StepSize(stop));
-            let shown = playback_controls(store.scene(), &store.playback, options);
+            let shown = playback_controls(store.scene(), store.screen(), &store.playback, options);
             assert_eq!(shown.position, "step 119");
         }
     }

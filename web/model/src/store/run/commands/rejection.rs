@@ -42,7 +42,7 @@ impl RunState {
 
     /// Returns the position at which the leader first moved `Next` back, if *Cause a rejection* has
     /// just finished playing.
-    pub fn finished_backoff(&self) -> Option<usize> {
+    pub(crate) fn finished_backoff(&self) -> Option<usize> {
         let caused = self.caused_rejection()?;
         (self.position() == *caused.positions.end()).then_some(caused.backoff)
     }

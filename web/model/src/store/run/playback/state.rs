@@ -30,6 +30,8 @@ pub(super) enum State {
     /// Turning it on is a step of its own, so it is delayed until the action's headline has been
     /// read.
     AwaitingClock,
+    /// The probes of the Backoff diagram are playing, and the run does not move.
+    Probing,
 }
 
 /// The course that playback has planned in advance. A step or a seek discards it.
@@ -65,7 +67,9 @@ impl State {
     pub(super) fn is_moving(self) -> bool {
         match self {
             State::Paused | State::Stepping => false,
-            State::Animating { .. } | State::Playing | State::AwaitingClock => true,
+            State::Animating { .. } | State::Playing | State::AwaitingClock | State::Probing => {
+                true
+            }
         }
     }
 
@@ -73,14 +77,18 @@ impl State {
         match self {
             State::Stepping => true,
             State::Animating { is_stepping, .. } => is_stepping,
-            State::Paused | State::Playing | State::AwaitingClock => false,
+            State::Paused | State::Playing | State::AwaitingClock | State::Probing => false,
         }
     }
 
     pub(super) fn target(self) -> Option<PlayTarget> {
         match self {
             State::Animating { target, .. } => Some(target),
-            State::Paused | State::Stepping | State::Playing | State::AwaitingClock => None,
+            State::Paused
+            | State::Stepping
+            | State::Playing
+            | State::AwaitingClock
+            | State::Probing => None,
         }
     }
 
@@ -94,7 +102,7 @@ impl State {
         match self {
             State::Paused | State::Stepping => State::Stepping,
             State::Animating { target, .. } => State::Animating { target, is_stepping: true },
-            State::Playing | State::AwaitingClock => self,
+            State::Playing | State::AwaitingClock | State::Probing => self,
         }
     }
 }

@@ -4,6 +4,7 @@ use crate::action::{Action, Direction, Panel, Run, Time, View};
 use crate::store::base::prefs::Depth;
 use crate::store::run::playback::{MAX_CARD_ANIMATION_MS, Playback};
 use crate::store::run::undo::Cursor;
+use crate::subject::Diagram;
 use causes::evidence::Evidence;
 use cluster::event::Event;
 use cluster::input::Input;
@@ -182,6 +183,8 @@ impl Predictor<'_> {
         self.selection.select_leader(self.player.run);
         self.selection.node = Some(node);
         self.selection.source.is_open = false;
+        // The card's own button has opened Backoff, which does not show the question.
+        self.selection.diagram.take_if(|it| it.diagram == Diagram::Backoff);
     }
 
     /// Plays the branch on which the diagnosed misconception violates an invariant.

@@ -226,9 +226,9 @@ fn a_wrong_hint_leads_to_the_comparison_of_strategies() {
     let mut store = at_hint();
     store.reduce(Study::Answer("0".to_owned()));
     store.reduce(Predict::Compare);
-    assert_eq!(store.view.panel, Some(crate::action::Panel::Compare));
+    assert_eq!(store.screen().shown_backoff().map(|it| it.comparison.follower), Some(3));
     store.reduce(Study::ReturnToCard);
-    assert!(store.view.panel.is_none() && store.question().reply.is_some());
+    assert!(store.screen().shown_backoff().is_none() && store.question().reply.is_some());
 }
 
 #[test]

@@ -12,10 +12,10 @@ pub(in crate::store) struct CausedRejection {
     pub(super) has_ended_faults: bool,
     /// The node that the set-up has acted on.
     pub(super) node: NodeId,
-    pub(super) follower: NodeId,
+    pub(in crate::store::run) follower: NodeId,
     pub(super) leader: NodeId,
     /// The positions from the first rejected `MsgApp` to the return to Replicate.
-    pub(super) positions: RangeInclusive<usize>,
+    pub(in crate::store::run) positions: RangeInclusive<usize>,
     /// The position at which the leader first moves `Next` back.
     pub(super) backoff: usize,
 }

@@ -1,0 +1,52 @@
+//! Builds the input of the Backoff diagram.
+
+use crate::i18n::{args, keys};
+use crate::store::run::RunState;
+use crate::store::run::setup::Source;
+use crate::store::screen::Screen;
+use crate::view_model::Scene;
+use diagram::probes::{Follower, NoBackoff, ProbesContext};
+use diagram::{DiagramVm, PaneSize};
+use raft_core::NodeId;
+
+/// The scenario whose followers have the letters of the paper's figure.
+const FIGURE_7: &str = "figure-7";
+/// The letters of its nodes from n2 on.
+const LETTERS: [char; 6] = ['a', 'b', 'c', 'd', 'e', 'f'];
+
+pub(super) fn backoff_diagram(scene: Scene, screen: Screen, size: PaneSize) -> DiagramVm {
+    let (run, shown) = (scene.run, screen.shown_backoff());
+    let focused = run.followers_among(&screen.diagram().focus).first().copied();
+    let nodes = Vec::from_iter(scene.lab().node_summaries().iter().map(|node| node.id));
+    let mut followers = run.followers_among(&nodes);
+    if followers.len() < 2 {
+        followers.clear();
+    }
+    let follower = |node| Follower { node, letter: letter(run, node) };
+    let context = ProbesContext {
+        shown: match &shown {
+            Some(shown) => Ok(screen.probes(shown)),
+            None => Err(no_backoff(scene, screen, focused)),
+        },
+        followers: followers.into_iter().map(follower).collect(),
+        chosen: shown.as_ref().map(|it| it.comparison.follower).or(focused),
+        selected: screen.highlighted_node(),
+        locale: scene.locale,
+    };
+    diagram::backoff(&context, size)
+}
+
+fn letter(run: &RunState, node: NodeId) -> Option<char> {
+    let is_figure_7 = matches!(&run.setup.source, Source::BuiltIn(id) if id == FIGURE_7);
+    LETTERS.get((node as usize).checked_sub(2)?).copied().filter(|_| is_figure_7)
+}
+
+fn no_backoff(scene: Scene, screen: Screen, focused: Option<NodeId>) -> NoBackoff {
+    let is_hidden = screen.hides_open_backoffs();
+    let reason = match focused {
+        _ if is_hidden => scene.text(keys::PROBES_HELD_BACK),
+        Some(node) => scene.fill(keys::PROBES_NONE_OF, args![node]),
+        None => scene.text(keys::PROBES_NONE),
+    };
+    NoBackoff { reason, offers_rejection: scene.offers.actions.can_cause_rejection && !is_hidden }
+}
