@@ -22,7 +22,7 @@ pub enum Strategy {
 }
 
 impl Strategy {
-    pub const ALL: [Self; 4] = [
+    const ALL: [Self; 4] = [
         Self::Setting(ProbeStrategy::Decrement),
         Self::Setting(ProbeStrategy::LastIndex),
         Self::ConflictingTerm,
@@ -45,7 +45,7 @@ pub struct BackoffComparison {
     pub actual: Strategy,
     /// Whether the `Progress` is in Replicate, in which the leader ignores hints.
     pub is_replicating: bool,
-    /// The course of the backoff for each of [`Strategy::ALL`].
+    /// The course of the backoff under each strategy.
     pub courses: [Course; 4],
 }
 

@@ -19,9 +19,9 @@ pub(super) fn backoff_diagram(scene: Scene, screen: Screen, size: PaneSize) -> D
     let focused = run.followers_among(&screen.diagram().focus).first().copied();
     let nodes = Vec::from_iter(scene.lab().node_summaries().iter().map(|node| node.id));
     let mut followers = run.followers_among(&nodes);
-    if followers.len() < 2 {
-        followers.clear();
-    }
+    let chosen = shown.as_ref().map(|it| it.comparison.follower).or(focused);
+    // A card or a slide only names the follower that its author has chosen.
+    followers.retain(|node| scene.offers.actions.chooses_diagram || Some(*node) == chosen);
     let follower = |node| Follower { node, letter: letter(run, node) };
     let context = ProbesContext {
         shown: match &shown {
@@ -29,7 +29,7 @@ pub(super) fn backoff_diagram(scene: Scene, screen: Screen, size: PaneSize) -> D
             None => Err(no_backoff(scene, screen, focused)),
         },
         followers: followers.into_iter().map(follower).collect(),
-        chosen: shown.as_ref().map(|it| it.comparison.follower).or(focused),
+        chosen,
         selected: screen.highlighted_node(),
         locale: scene.locale,
     };

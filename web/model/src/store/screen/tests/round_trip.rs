@@ -51,6 +51,23 @@ fn a_link_and_a_reload_show_the_same_after_random_actions() {
 }
 
 #[test]
+fn a_link_and_a_reload_show_the_same_probe() {
+    let mut tab = Browser::default().open("keys=page");
+    for action in [
+        Run::OpenScenario("figure-7".to_owned()).into(),
+        crate::action::Select::BackoffOf(7).into(),
+        Action::from(Time::Step),
+        Time::Step.into(),
+    ] {
+        play(&mut tab, action, 0);
+    }
+    assert!(seen(&tab.store)[0].1.starts_with("n7 accepts probe 2"));
+    for copy in [receive(&tab), reload(&mut tab)] {
+        assert_same_screen(&tab, &copy, "Figure 7");
+    }
+}
+
+#[test]
 fn each_demonstration_keeps_its_words() {
     for (command, words) in [
         (Command::Start(StartAction::CrashLeader), "x=1 was lost with n1"),
