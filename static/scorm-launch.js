@@ -67,6 +67,7 @@ const urlOf = ({ link, state }) => link ?? (state.startsWith('#r1.') ? new URL(`
  * @param {Activity} activity
  * @param {string} state
  * @param {(result: Result) => void} onResult
+ * @param {() => void} onNoResult Is called if the activity opens with nothing to record, as on a lecturer's own slide.
  * @returns {Promise<void>}
  */
 
@@ -79,17 +80,21 @@ const showExercise = async (root, { options, locale }, state, onResult) => {
 };
 
 /** @type {Show} */
-const showRun = async (root, { title, options, locale, seeded }, state, onResult) => {
+const showRun = async (root, { title, options, locale, seeded }, state, onResult, onNoResult) => {
   // `home` selects the layout of an embed. A challenge is open-ended, so it gets the tabs and panels of the full app.
   const layout = seeded === 'seed' ? {} : { home: new URL('../index.html', BASE).href };
   const all = { ...options, ...layout, locale, state, keys: 'inside' };
   const { mount } = await load(all);
   root.replaceChildren();
   let isAnswered = false;
+  let hasResult = false;
   /** @type {(name: string, detail: Result & { lesson?: string }) => void} */
   const onEvent = (name, detail) => {
     // Predict asks about a free run, which is not part of the activity.
     isAnswered ||= name === 'answer' && detail.lesson !== 'predict';
+    hasResult ||= name === 'result';
+    // The first result directly follows this event.
+    if (name === 'ready') queueMicrotask(() => hasResult || onNoResult());
     if (name === 'result') onResult({ ...detail, isAnswered });
   };
   mount(root, all, onEvent);
@@ -140,6 +145,7 @@ const launch = async (root, activity) => {
     // A screen reader would repeat the note after every answer.
     if (note.dataset.status !== name) note.textContent = NOTES[name][language];
     note.dataset.status = name;
+    note.hidden = false;
     const url = result && ['too-long', 'failed'].includes(name) ? urlOf(result) : undefined;
     if (url) workLink.href = url;
     if (!url) workLink.remove();
@@ -151,7 +157,7 @@ const launch = async (root, activity) => {
   const show = activity.seeded === 'exercise' ? showExercise : showRun;
   const options = optionsFor(activity, session?.studentId);
   try {
-    await show(root, { ...activity, options }, session?.state ?? '', (result) => session?.record(result));
+    await show(root, { ...activity, options }, session?.state ?? '', (result) => session?.record(result), () => { note.hidden = true; });
   } catch (error) {
     note.dataset.status = 'failed';
     note.textContent = (await trouble(error, isChinese)).message;

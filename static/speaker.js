@@ -1,11 +1,13 @@
 // The speaker's window: shows the state that the page sends, and sends commands. It has no engine and no texts of its own.
 export {}; // A module, so that site generators that add all scripts to their pages do not run it.
 
-const channel = new BroadcastChannel(location.hash.slice(1) || 'raftglass');
+const NAME = location.hash.slice(1) || 'raftglass';
+const UNCLAIMED = 'raftglass.speaker.1'; // tells the next tab of the app that this window waits for it
+let channel;
 const STARTED = 'raftglass.speaker.started'; // a reload does not stop the clock
 const started = Number(sessionStorage.getItem(STARTED)) || Date.now();
 sessionStorage.setItem(STARTED, started);
-const KEYS = { ArrowRight: 'step', PageDown: 'remote', ArrowLeft: 'back', PageUp: 'remote-back', j: 'remote', k: 'remote-back', ' ': 'play', ']': 'next', Home: 'home', b: 'black', B: 'black', '.': 'black' };
+const KEYS = { ArrowRight: 'right', PageDown: 'remote', ArrowLeft: 'left', PageUp: 'remote-back', j: 'remote', k: 'remote-back', ' ': 'play', ']': 'next', Home: 'home', b: 'black', B: 'black', '.': 'black' };
 
 const element = (id) => document.getElementById(id);
 const ask = (name) => channel.postMessage({ ask: name });
@@ -35,9 +37,14 @@ const showSlides = (slides) => {
   });
 };
 
+const stopWaiting = () => {
+  if (localStorage.getItem(UNCLAIMED) === NAME) localStorage.removeItem(UNCLAIMED);
+};
+
 let lost = '';
 const show = (state) => {
   lost = state.lost;
+  stopWaiting();
   document.body.classList.remove('is-lost');
   document.documentElement.lang = state.lang;
   document.title = state.title;
@@ -69,14 +76,34 @@ const show = (state) => {
   document.documentElement.dataset.ready = 'true';
 };
 
-channel.addEventListener('message', ({ data }) => {
-  if (data?.show) show(data.show);
-  if (data?.back) ask('hello'); // the page was reloaded
-  if (data?.gone) {
-    document.body.classList.add('is-lost');
-    element('now').textContent = lost;
-  }
-});
+const showLost = () => {
+  document.body.classList.add('is-lost');
+  if (lost) element('now').textContent = lost;
+  try {
+    localStorage.setItem(UNCLAIMED, NAME);
+  } catch { /* the storage is full, and the text says what to do */ }
+};
+
+/** Browsers separate the channels of a frame on another site from those of a window, so this uses the frame's class. */
+const channelClass = () => {
+  try {
+    if (opener && !opener.closed && opener !== opener.top) return opener.BroadcastChannel;
+  } catch { /* the frame has gone to another origin */ }
+  return BroadcastChannel;
+};
+
+const connect = () => {
+  channel?.close();
+  channel = new (channelClass())(NAME);
+  channel.addEventListener('message', ({ data }) => {
+    if (data?.show) show(data.show);
+    if (data?.back) ask('hello'); // the page was reloaded
+    if (data?.gone) showLost();
+  });
+  showLost(); // until the page responds
+  ask('hello');
+};
+
 addEventListener('keydown', (event) => {
   const name = KEYS[event.key];
   const own = event.target instanceof HTMLButtonElement && event.key === ' ';
@@ -85,9 +112,13 @@ addEventListener('keydown', (event) => {
     ask(name);
   }
 });
-addEventListener('pagehide', () => ask('bye'));
+addEventListener('pagehide', () => {
+  ask('bye');
+  stopWaiting();
+});
 setInterval(() => {
+  if (!(channel instanceof channelClass())) connect(); // a frame's channel ends with its document
   const seconds = Math.floor((Date.now() - started) / 1000);
   element('clock').textContent = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }, 1000);
-ask('hello');
+connect();

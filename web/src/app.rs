@@ -178,7 +178,7 @@ impl Component for App {
             _printing: Self::listen_for_printing(ctx),
             printed_logs: None,
             autosave: Autosave::new(&store, ctx.link().clone()),
-            speaker: SpeakerWindow::reconnect(ctx.link().callback(Msg::SpeakerRequest)),
+            speaker: Self::reconnect_speaker(ctx, &store),
             host_events: HostEvents::new(on_event, &store),
             pending_fetch: PendingFetch::default(),
             slide_job: None,
@@ -277,13 +277,11 @@ impl Component for App {
             self.focus_keeper = self.root.cast().and_then(FocusKeeper::new);
             let link = ctx.link().clone();
             let dispatch = move |action: Action| {
-                let app = link.get_component();
-                let is_applicable =
-                    app.is_some_and(|app| keyboard::is_applicable(&app.store, &action));
-                if is_applicable {
-                    send_before_next_event(&link, Msg::Key(action));
-                }
-                is_applicable
+                let applicable = link.get_component().and_then(|app| {
+                    let action = keyboard::in_context(&app.store, action);
+                    keyboard::is_applicable(&app.store, &action).then_some(action)
+                });
+                applicable.map(|action| send_before_next_event(&link, Msg::Key(action))).is_some()
             };
             let scope =
                 if self.store.view.is_standalone { KeyScope::Document } else { KeyScope::Embed };

@@ -26,11 +26,28 @@ pub struct Search {
     scan: Scan,
 }
 
+/// Returns the name of the function, if `query` is a signature in Go or Rust. The name of a Go
+/// method starts with the type of its receiver, as in `raftLog.maybeCommit`.
+pub fn declared_name(query: &str) -> Option<String> {
+    let is_keyword = |word: &&str| matches!(*word, "func" | "fn");
+    let (_, rest) = query.split_once(query.split([' ', '(']).find(is_keyword)?)?;
+    let (receiver, rest) = match rest.trim_start().strip_prefix('(') {
+        Some(method) => method.split_once(')')?,
+        None => ("", rest),
+    };
+    let name = rest.split(['(', '[', '<']).next()?.split_whitespace().next()?;
+    Some(match receiver.split([' ', '*']).next_back() {
+        Some("") | None => name.to_owned(),
+        Some(owner) => format!("{owner}.{name}"),
+    })
+}
+
 impl Search {
     /// Starts a search around the timeline's position. `starts_clock` says whether stepping past
     /// the end turns the virtual clock on.
     pub fn new(timeline: &Timeline, query: &str, locale: Locale, starts_clock: bool) -> Self {
-        let mut words = query.split_whitespace();
+        let declared = declared_name(query);
+        let mut words = declared.as_deref().unwrap_or(query).split_whitespace();
         let word = words.next().unwrap_or_default();
         let mut matching = names::matching_or_message_field(word);
         if matching.is_empty() {

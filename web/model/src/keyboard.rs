@@ -231,6 +231,34 @@ pub fn action(key: &str, focus: Focus) -> Option<Action> {
     })
 }
 
+/// Returns what a key's action means in the current state. Some clickers send `→` and `←`, so these
+/// keys turn the slides of a presentation. They step again once the presenter explores the run.
+pub fn in_context(store: &Store, action: Action) -> Action {
+    match action {
+        Action::Time(Time::Step) if presents_slide(store) => Time::Clicker(Direction::Next).into(),
+        Action::Time(Time::Back) if presents_slide(store) => {
+            Time::Clicker(Direction::Previous).into()
+        }
+        action => action,
+    }
+}
+
+/// Returns whether a presentation shows a slide or a card as it was prepared.
+fn presents_slide(store: &Store) -> bool {
+    let (study, run) = (&store.study, &store.run);
+    let is_prepared = match &study.lesson {
+        _ if study.shows_title_slide() => true,
+        // Once the goal is reached, the next slide is all that is left to show.
+        Some(lesson) => !lesson.is_unsolved() || !study.shows_what_if(run),
+        None if study.own_slide.is_some() => true,
+        None => store.current_slide().is_some() && !run.user.has_input,
+    };
+    is_prepared
+        && !study.has_left_card(run)
+        && store.offers().lecture.is_projected
+        && store.screen().source_layout().is_none()
+}
+
 /// Returns whether a key's action applies in the current state. An embed leaves the other keys to
 /// its host page.
 pub fn is_applicable(store: &Store, action: &Action) -> bool {

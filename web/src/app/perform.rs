@@ -13,6 +13,7 @@ use model::assets;
 use model::effect::Effect;
 use model::i18n::keys;
 use model::slide_export::Slides;
+use model::store::Store;
 use model::view_model::lecture::speaker::{self, SpeakerVm};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -193,6 +194,12 @@ impl App {
         false
     }
 
+    /// Reconnects to an open speaker window. An embed has none, and must not take another page's.
+    pub(super) fn reconnect_speaker(ctx: &Context<Self>, store: &Store) -> Option<SpeakerWindow> {
+        let on_request = ctx.link().callback(Msg::SpeakerRequest);
+        store.view.is_standalone.then(|| SpeakerWindow::reconnect(on_request))?
+    }
+
     /// Opens or raises the speaker window. Shows a notice if the browser blocks it.
     fn open_speaker(&mut self, ctx: &Context<Self>) {
         let is_open = match &self.speaker {
@@ -216,7 +223,7 @@ impl App {
     ) -> bool {
         match request {
             SpeakerRequest::Action(name) => {
-                if let Some(action) = speaker::action(&name) {
+                if let Some(action) = speaker::action(&self.store, &name) {
                     ctx.link().send_message(Msg::Key(action));
                 }
             }

@@ -3,6 +3,7 @@ pub(crate) mod lesson;
 mod search;
 mod topic;
 
+use crate::components::menu::puzzle;
 use crate::components::widgets::button::{Button, on_click, on_single_click};
 use crate::components::widgets::focus::with_focus;
 use crate::components::widgets::handlers::on_files_picked;
@@ -55,6 +56,9 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
                     for (at, (label, kinds)) in vm.practice_sets.iter().cloned().enumerate() {
                         <button type="button" class={classes!("button", (at == 0).then_some("go"))} data-name={if at == 0 { "practice" } else { "other-practice" }}
                             onclick={dispatch.reform(move |_| Predict::Practice(random_seed(), kinds).into())}>{ label }</button>
+                    }
+                    if let Some(url) = vm.puzzle_url.clone() {
+                        { puzzle::link("button", "log-puzzles", url, props.text(keys::PRACTICE_PUZZLES)) }
                     }
                 </div>
                 <h3>{ props.text(keys::LIBRARY_CHALLENGES) }</h3>

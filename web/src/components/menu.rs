@@ -1,5 +1,5 @@
-//! The menu panel (`⋯`), with the options of the current run, the appearance of the page, and links
-//! to the less common panels.
+//! The menu panel (`⋯`), with links to the less common panels, the options of the current run, and
+//! the appearance of the page.
 
 pub(crate) mod puzzle;
 pub(crate) mod script;
@@ -65,9 +65,12 @@ pub(crate) fn menu(props: &Props<MenuVm>, timeline: Html) -> Html {
     let body = html! {
         <>
             { timeline }
-            if vm.has_manual {
-                <ul class="item-list"><li><a data-name="help" href={manual_page(props.locale, "index")}>{ props.text(keys::MENU_HELP) }</a></li></ul>
-            }
+            <ul class="item-list menu-links">
+                { for links.map(panel) }
+                if vm.has_manual {
+                    <li><a data-name="help" href={manual_page(props.locale, "index")}>{ props.text(keys::MENU_HELP) }</a></li>
+                }
+            </ul>
             <h3>{ props.text(keys::MENU_RUN) }</h3>
             { seed_field(vm.seed, props.locale, dispatch) }
             { picker(Picker::new("probe", props.text(keys::MENU_PROBE), &vm.probes, dispatch)) }
@@ -78,10 +81,6 @@ pub(crate) fn menu(props: &Props<MenuVm>, timeline: Html) -> Html {
             <h3>{ props.text(keys::MENU_LOOK) }</h3>
             { picker(Picker::new("theme", props.text(keys::MENU_THEME), &vm.themes, dispatch)) }
             { segmented_control("locale", props.text(keys::MENU_LOCALE), &vm.locales, dispatch) }
-            <h3>{ props.text(keys::MENU_MORE) }</h3>
-            <ul class="item-list">
-                { for links.map(panel) }
-            </ul>
         </>
     };
     props.panel("menu", "menu-dialog", keys::MENU_TITLE, body)

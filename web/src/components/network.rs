@@ -83,16 +83,18 @@ fn partition(vm: &PartitionVm, props: &Props<Option<PartitionVm>>) -> Html {
     };
     let direction = props.text(keys::PARTITION_DIRECTION);
     html! {
-        <div class="partition-editor">
-            { for vm.sides.iter().map(side) }
-            <span aria-hidden="true">{ direction.clone() }</span>
-            <div class="segment" role="group" aria-label={direction} data-name="direction">
-                { for ["both-ways", "one-way"].into_iter().zip(&vm.directions).map(|(name, choice)| html! {
-                    <button type="button" data-name={name} aria-pressed={choice.selected.to_string()} onclick={on_click(dispatch, choice.action.clone())}>{ choice.label.clone() }</button>
-                }) }
+        <>
+            <div class="partition-editor">
+                { for vm.sides.iter().map(side) }
+                <span aria-hidden="true">{ direction.clone() }</span>
+                <div class="segment" role="group" aria-label={direction} data-name="direction">
+                    { for ["both-ways", "one-way"].into_iter().zip(&vm.directions).map(|(name, choice)| html! {
+                        <button type="button" data-name={name} aria-pressed={choice.selected.to_string()} onclick={on_click(dispatch, choice.action.clone())}>{ choice.label.clone() }</button>
+                    }) }
+                </div>
+                <p class="note" role="status" data-name="partition-effect">{ vm.effect.clone() }</p>
             </div>
-            <p class="note" role="status" data-name="partition-effect">{ vm.effect.clone() }</p>
-            { Button::new("divide", vm.button.clone(), "", Command::Partition).primary(true).render(dispatch) }
-        </div>
+            <div class="panel-foot">{ Button::new("divide", vm.button.clone(), "", Command::Partition).primary(true).render(dispatch) }</div>
+        </>
     }
 }

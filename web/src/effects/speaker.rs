@@ -2,7 +2,8 @@
 //!
 //! The app sends the window what to show and receives its requests over a same-origin
 //! `BroadcastChannel`. Either side can be reloaded, because the window keeps the channel name in
-//! its URL and the app keeps it in `sessionStorage`.
+//! its URL and the app keeps it in `sessionStorage`. A window whose app has closed puts the name in
+//! `localStorage`, where the next tab finds it.
 use super::storage::WebStorage;
 use gloo_events::EventListener;
 use js_sys::{Date, Reflect};
@@ -13,7 +14,7 @@ use yew::Callback;
 
 /// The minimum time between updates during playback.
 const UPDATE_INTERVAL_MS: f64 = 400.0;
-/// The `sessionStorage` key of the channel name.
+/// The key of the channel name in both storages. `speaker.js` has it too.
 const KEY: &str = "raftglass.speaker.1";
 
 /// A message from the speaker window.
@@ -57,9 +58,11 @@ impl SpeakerWindow {
         Some(speaker)
     }
 
-    /// Reconnects to a window that was opened before the app was reloaded.
+    /// Reconnects to a window that this tab opened before a reload, or that has lost its tab.
     pub(crate) fn reconnect(on_request: Callback<SpeakerRequest>) -> Option<Self> {
-        let name = WebStorage::session().get(KEY)?;
+        let session = WebStorage::session();
+        let name = session.get(KEY).or_else(|| WebStorage::local().get(KEY))?;
+        let _ = session.set(KEY, &name);
         let speaker = Self::connect(name, on_request)?;
         speaker.send("back", &true.into());
         Some(speaker)

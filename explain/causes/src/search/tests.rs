@@ -53,6 +53,25 @@ fn a_name_is_found_in_either_language_and_in_any_case() {
 }
 
 #[test]
+fn a_pasted_signature_finds_its_function() {
+    let timeline = random_run(0);
+    for (signature, expected) in [
+        ("func (pr *Progress) MaybeDecrTo(rejected, matchHint uint64) bool {", "MaybeDecrTo"),
+        ("func (l *raftLog) maybeCommit(at entryID) bool", "raftLog.maybeCommit"),
+        ("func(r *raft)maybeCommit()", "raft.maybeCommit"),
+        ("func stepLeader(r *raft, m pb.Message) error", "stepLeader"),
+        ("pub(crate) fn maybe_decr_to(&mut self, rejected: u64)", "MaybeDecrTo"),
+    ] {
+        let search = Search::new(&timeline, signature, Locale::EN, false);
+        assert_eq!(search.names[0].etcd, expected, "{signature}");
+        assert!(!search.are_suggestions && !search.has_filter(), "{signature}");
+    }
+    for unfinished in ["func", "func (", "func (r *raft) ", "function x"] {
+        assert_eq!(declared_name(unfinished), None, "{unfinished}");
+    }
+}
+
+#[test]
 fn a_field_is_found_with_its_receiver() {
     let timeline = random_run(0);
     for word in ["r.msgs", "r.readStates", "r.raftLog.committed", "pr.Next", "r.electionElapsed"] {

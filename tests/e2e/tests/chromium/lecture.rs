@@ -151,6 +151,34 @@ async fn runs_in_other_tabs_are_kept_separately() -> Result {
 }
 
 #[tokio::test]
+async fn the_speakers_window_reconnects_to_a_new_tab_and_turns_its_cards_with_an_arrow() -> Result {
+    let query = "?lesson=01&present";
+    let app = App::open(Size::DESKTOP, query).await?;
+    app.until(shows_card(1)).await?;
+    let driver = app.page.driver();
+    let main = driver.window().await?;
+    app.keys("v").await?;
+    let window = wait_for_new_window(&app, std::slice::from_ref(&main)).await?;
+    driver.switch_to_window(window.clone()).await?;
+    app.page.until("document.querySelector('[data-name=remote]')").await?;
+    driver.switch_to_window(main.clone()).await?;
+    app.page.goto(&app.site.url("logs.html")).await?;
+    // Without its `sessionStorage`, the tab is like one that was closed and opened again.
+    app.page.js("sessionStorage.clear()").await?;
+    app.page.until("localStorage.getItem('raftglass.speaker.1')").await?;
+    app.visit(query).await?;
+    app.until(shows_card(1)).await?;
+    driver.switch_to_window(window).await?;
+    app.page.until("!document.querySelector('.is-lost')").await?;
+    app.page.keys("ArrowRight").await?;
+    app.page.wait_for_text("#notes", "The filled circle is the leader").await?;
+    driver.close_window().await?;
+    driver.switch_to_window(main).await?;
+    app.until(shows_card(2)).await?;
+    app.finish().await
+}
+
+#[tokio::test]
 async fn the_speakers_window_turns_cards_and_survives_reloads() -> Result {
     let app = App::open(Size::DESKTOP, "?lesson=01").await?;
     app.until(shows_card(1)).await?;

@@ -21,6 +21,7 @@ mod frames;
 mod free_play;
 mod goals;
 mod host_page;
+mod in_view;
 mod labels;
 mod lecture;
 mod lessons;

@@ -1,5 +1,6 @@
 //! The actions on a lecture and its slide list. Slides are identified by their index.
 use super::Direction;
+use crate::store::base::prefs::Depth;
 use crate::store::lectures::saved::{LectureId, SavedLecture};
 use crate::store::lectures::{StepFiles, StepRequest};
 
@@ -64,6 +65,8 @@ pub enum SlideEdit {
     Write(TextField, String),
     /// Adds the drawing of the network to a step of a run, or removes it.
     ToggleNetwork(usize),
+    /// Chooses between the Paper view and the etcd view for a step of a run.
+    SetView(usize, Depth),
     /// Gives a card its original heading and text again.
     Restore(usize),
 }

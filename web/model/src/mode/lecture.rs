@@ -21,6 +21,11 @@ pub struct LectureOffers {
     pub is_projected: bool,
     /// Whether the text of a card can have a column beside the diagram.
     pub has_slide_column: bool,
+    /// Whether the presenter's controls have Predict. A phone has no room for it.
+    pub has_predict_control: bool,
+    /// Whether *Exit* is the only one of those controls until the user acts on the cluster. On a
+    /// phone, a student reads the slides and turns them with the buttons of the card.
+    pub has_only_exit: bool,
     /// Whether a title slide has the button that ends the presentation.
     pub has_exit: bool,
     /// Whether a script opens at its first mark, and a path of the library opens as a lecture.
@@ -50,12 +55,16 @@ impl LectureOffers {
         let has_saved_lectures = mode.host == Host::Site && !surface.is_embedded();
         // Predict's answer options and the sequence diagram each need the whole width.
         let needs_whole_width = mode.activity.has_predict_card() || mode.has_tall_timeline;
+        let is_on_phone = surface == Surface::Presentation && size.has_one_column();
+        let has_prepared_card = mode.is_in_lesson() || mode.is_on_own_slide();
         LectureOffers {
             is_projected: is_presenting,
             has_slide_column: is_presenting
                 && !size.has_one_column()
                 && !needs_whole_width
                 && !is_title,
+            has_predict_control: !is_on_phone || mode.activity.has_predict_card(),
+            has_only_exit: is_on_phone && has_prepared_card && !needs_whole_width,
             has_exit: is_presenting,
             opens_as_slides: is_presenting,
             moves_by_slide: is_presenting || is_title,

@@ -110,7 +110,7 @@ impl StudyState {
 
     /// Returns whether the run has left the state that the current card or slide illustrates.
     /// Unlike `has_left_card`, this includes working on a goal.
-    pub(super) fn shows_what_if(&self, run: &RunState) -> bool {
+    pub(crate) fn shows_what_if(&self, run: &RunState) -> bool {
         let is_solving = |it: &Lesson| it.is_on_goal_card() && it.query(&run.timeline).is_none();
         self.has_left_card(run) || self.lesson.as_ref().is_some_and(is_solving)
     }

@@ -132,6 +132,8 @@ pub struct LibraryVm {
     /// The label and the question kinds of each practice set. The set for the current view is
     /// first.
     pub practice_sets: Vec<(String, Kinds)>,
+    /// The URL of the puzzle page, if the mode has that page.
+    pub puzzle_url: Option<String>,
     /// The text in the search field.
     pub query: String,
     /// The results, which replace the lists unless the query is blank.
@@ -246,9 +248,7 @@ pub fn library(
     query: &str,
     has_manual: bool,
 ) -> LibraryVm {
-    let done = |entry: &&CatalogueEntry| is_done(study, entry.id);
     let (path, next) = next_lesson(study);
-    let count = LESSONS.iter().filter(done).count();
     let (title, watch) =
         next.map_or(("", ""), |it| (it.title(scene.locale), it.watch(scene.locale)));
     let minutes = next.map_or(0, |entry| entry.minutes);
@@ -256,12 +256,6 @@ pub fn library(
         key: *key,
         title: scene.text(*key),
         scenarios: ids.iter().map(|id| scenario_item(scene, id)).collect(),
-    };
-    let headline = match count {
-        0 => scene.fill(keys::LIBRARY_FIRST, args![title]),
-        1 => scene.fill(keys::LIBRARY_ONE_DONE, args![title]),
-        _ if count == LESSONS.len() => scene.text(keys::LIBRARY_ALL_DONE),
-        _ => scene.fill(keys::LIBRARY_SOME_DONE, args![count, title]),
     };
     let is_confirming = study.unconfirmed_deletion == Some(Deletion::Progress);
     let delete_key = if is_confirming { keys::LIBRARY_FORGET_SURE } else { keys::LIBRARY_FORGET };
@@ -276,9 +270,10 @@ pub fn library(
     let others = LESSONS.iter().filter(|entry| !is_on_path(entry));
     LibraryVm {
         practice_sets: practice_sets(scene),
+        puzzle_url: None,
         query: query.to_owned(),
         found: search::search(scene, query),
-        headline,
+        headline: headline(scene, study, &paths, title),
         watch: watch.to_owned(),
         start_path: path,
         start_label: if study.lesson_progress.is_empty() {
@@ -297,6 +292,21 @@ pub fn library(
         has_saved_data: !study.lesson_progress.is_empty() || !saved_runs.is_empty(),
         delete_label: scene.text(delete_key),
     }
+}
+
+/// Returns the number of lessons that have a tick, and the `title` of the next one. A lesson also
+/// has a tick if the learner has finished the part of it that is on a path.
+fn headline(scene: Scene, study: &StudyState, paths: &[PathVm], title: &str) -> String {
+    let steps = || paths.iter().flat_map(|path| &path.steps);
+    let has_tick = |id| is_done(study, id) || steps().any(|step| step.done && step.id == id);
+    let count = LESSONS.iter().filter(|entry| has_tick(entry.id)).count();
+    let key = match count {
+        0 => keys::LIBRARY_FIRST,
+        1 => keys::LIBRARY_ONE_DONE,
+        _ if count == LESSONS.len() && steps().all(|step| step.done) => keys::LIBRARY_ALL_DONE,
+        _ => keys::LIBRARY_SOME_DONE,
+    };
+    scene.fill(key, args![count, title])
 }
 
 /// Returns whether Learn lists a scenario. One that has a successor opens only from old links.
@@ -388,9 +398,11 @@ fn practice_sets(scene: Scene) -> Vec<(String, Kinds)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::action::{Direction, Study};
     use crate::i18n::Locale;
     use crate::store::Store;
     use crate::store::base::catalogue::{LessonLocation, locate};
+    use crate::store::fixture::lesson_files;
     use crate::test_support::{for_each_method, sources};
     use std::collections::{BTreeMap, BTreeSet};
     use std::path::Path;
@@ -429,6 +441,21 @@ mod tests {
                 assert!(!item.note.is_empty());
             }
         }
+    }
+
+    #[test]
+    fn the_headline_counts_the_part_of_a_lesson_that_has_a_tick() {
+        let mut store = Store::fresh();
+        store.reduce(Study::OpenPath { path: "hour".to_owned(), step: Some(5) });
+        store.reduce(Study::Start(Box::new(lesson_files("07-when-logs-disagree"))));
+        for _ in 0..30 {
+            store.reduce(Study::Answer("1".to_owned()));
+            store.reduce(Study::TurnCard(Direction::Next));
+        }
+        let library = library(store.scene(), &store.study, &[], "", false);
+        let steps = library.paths.iter().flat_map(|path| &path.steps);
+        assert_eq!(steps.filter(|it| it.done).count(), 1);
+        assert!(library.headline.starts_with("One lesson done"), "{}", library.headline);
     }
 
     #[test]

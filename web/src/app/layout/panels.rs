@@ -29,6 +29,7 @@ impl Layout<'_> {
             self.store.view.has_manual(),
         );
         vm.my_lectures = vm::lecture::saved::saved_lectures(self.store);
+        vm.puzzle_url = vm::menu::puzzle::page_url(self.store.scene(), &self.store.view);
         vm.open_topic = self.store.view.library_topic;
         learn::library(&self.props(vm), &self.on_files_chosen())
     }

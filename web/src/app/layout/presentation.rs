@@ -52,7 +52,7 @@ impl Layout<'_> {
                     <div class="bench">{ self.beside_logs() }{ self.diagram_column() }{ for self.panel_or_message() }</div>
                     { self.redraw.part(Part::Text, self.slide_text()) }
                 }
-                <footer class="time">
+                <footer class={classes!("time", self.has_only_exit().then_some("only-exit"))}>
                     if self.store.view.presentation.tall_timeline {
                         { self.redraw.part(Part::Timeline, self.timeline()) }
                     } else if !self.has_slide_column() {
@@ -215,20 +215,35 @@ impl Layout<'_> {
         narration::caption(&self.narration, room, explanation, button, self.dispatch)
     }
 
+    /// Returns whether the lecturer is acting on the cluster.
+    fn is_exploring(&self) -> bool {
+        let store = self.store;
+        store.screen().shows_node_actions()
+            || store.study.has_left_card(&store.run)
+            || self.is_on_goal_card()
+    }
+
+    /// The field that a card names shares the row of the controls, so that row has to stay.
+    fn has_only_exit(&self) -> bool {
+        self.offers.lecture.has_only_exit && !self.is_exploring() && self.field_row().is_none()
+    }
+
     /// Renders the controls. They stay visible while the lecturer is acting on the cluster.
     fn presenter_controls(&self) -> Html {
         let store = self.store;
         let has_node = store.screen().shows_node_actions();
         let label = propose::propose_label(store.scene(), &store.selection);
         let propose = Button::new("propose", label, "", Client::ProposeDraft);
-        let is_pinned = has_node || store.study.has_left_card(&store.run) || self.is_on_goal_card();
+        let predict = self.predict().filter(|_| self.offers.lecture.has_predict_control);
         html! {
-            <PresenterControls label={store.text(keys::PRESENT_CONTROLS)} {is_pinned}>
-                if has_node { { self.node() }{ self.undo() } }
-                { for self.heal() }
-                if self.offers.time.has_bar { { self.playback_controls() } }
-                { for self.predict() }
-                if self.offers.actions.accepts_input { { propose.render(self.dispatch) } }
+            <PresenterControls label={store.text(keys::PRESENT_CONTROLS)} is_pinned={self.is_exploring()}>
+                if !self.has_only_exit() {
+                    if has_node { { self.node() }{ self.undo() } }
+                    { for self.heal() }
+                    if self.offers.time.has_bar { { self.playback_controls() } }
+                    { for predict }
+                    if self.offers.actions.accepts_input { { propose.render(self.dispatch) } }
+                }
                 { self.exit().render(self.dispatch) }
             </PresenterControls>
         }

@@ -4,7 +4,7 @@ use super::Layout;
 use crate::components::history::History;
 use crate::components::inspect::node_tree::NodeTree;
 use crate::components::inspect::{calls, clients, events, inside, progress, quorum, safety, why};
-use crate::components::learn::lesson::LessonCard;
+use crate::components::learn::lesson::{LessonCard, goal_reminder};
 use crate::components::menu::{script, trace};
 use crate::components::narration::story_box::StoryBox;
 use crate::components::network::messages;
@@ -38,6 +38,9 @@ impl Layout<'_> {
                     </>
                 }
             }
+            (Some(panel), Some(card)) if card.goal.is_some() && self.has_panel_with_actions() => {
+                html! { <>{ goal_reminder(card) }{ panel }</> }
+            }
             (Some(panel), _) => self.narration_above(panel),
             (None, None) => match self.start_page() {
                 Some(start) => {
@@ -53,6 +56,12 @@ impl Layout<'_> {
                 { content }
             </div>
         }
+    }
+
+    /// Returns whether the open panel acts on the cluster, as a learner does to reach a goal.
+    fn has_panel_with_actions(&self) -> bool {
+        use Panel::{Links, Network, Node, Requests, Settings};
+        matches!(self.store.view.panel, Some(Node | Network | Links | Requests | Settings))
     }
 
     /// Renders the narration, and `below` in a place that does not move.

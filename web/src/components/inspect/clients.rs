@@ -78,7 +78,7 @@ fn form(props: &Props) -> Html {
                 <p class="note">{ vm.guarantee.clone() }</p>
             }
             { picker(Picker::new("request-via", props.text(keys::CLIENT_VIA), &vm.via, dispatch)) }
-            <button type="submit" class="button go" data-name="ask">{ props.text(keys::REQUESTS_ASK) }{ " " }<code>{ vm.request_text.clone() }</code></button>
+            <div class="panel-foot"><button type="submit" class="button go" data-name="ask">{ props.text(keys::REQUESTS_ASK) }{ " " }<code>{ vm.request_text.clone() }</code></button></div>
         </form>
     }
 }

@@ -230,6 +230,16 @@ fn reveal_result_link(card: &NodeRef) -> Option<()> {
     Some(())
 }
 
+/// Renders the task of a goal card, for the place above a panel that has replaced the card.
+pub(crate) fn goal_reminder(vm: &CardVm) -> Html {
+    html! {
+        <section class="goal-reminder card-text scrolls" data-name="goal-reminder" tabindex="0" aria-label={vm.title.clone()}>
+            <h2>{ vm.title.clone() }</h2>
+            { blocks(&vm.body) }{ slide_text(&vm.own_text) }
+        </section>
+    }
+}
+
 /// Renders a task with its hints and, once it is solved, the closing text.
 fn goal(vm: &GoalVm) -> Html {
     html! {

@@ -31,9 +31,7 @@ pub(crate) fn panel(props: &Props<ScriptPanelVm>, files: &Callback<Vec<DroppedFi
     let panel = html! {
         <section class="panel script-dialog" data-name="script-dialog" aria-label={props.text(keys::SCRIPT_TITLE)}>
             { props.panel_header(props.text(keys::SCRIPT_TITLE)) }
-            <p class="note">{ props.text(keys::SCRIPT_HELP) }</p>
-            <textarea ref={area.clone()} class="script-text" data-name="script-text" aria-label={props.text(keys::SCRIPT_TEXT)} rows="12" spellcheck="false"
-                aria-invalid={vm.problem.is_some().to_string()} value={vm.text.clone()} {oninput} />
+            // Below the text, the problem could be out of view.
             if let Some(problem) = &vm.problem {
                 <div class="problem" role="alert" data-name="problem">
                     <p>{ with_languages(props.locale, problem) }</p>
@@ -41,9 +39,13 @@ pub(crate) fn panel(props: &Props<ScriptPanelVm>, files: &Callback<Vec<DroppedFi
                         <li class={line.has_error.then_some("has-error")}><span class="line-number">{ line.number }</span><code>{ line.text.clone() }</code></li>
                     }) }</ol>
                 </div>
+            } else {
+                <p class="note">{ props.text(keys::SCRIPT_HELP) }</p>
             }
+            <textarea ref={area.clone()} class="script-text" data-name="script-text" aria-label={props.text(keys::SCRIPT_TEXT)} rows="12" spellcheck="false"
+                aria-invalid={vm.problem.is_some().to_string()} value={vm.text.clone()} {oninput} />
+            <div class="panel-foot">{ open }</div>
             <div class="deeds">
-                { open }
                 { Button::new("take-script", props.text(keys::SCRIPT_TAKE), "", Run::CopyRunToScript).render(&props.dispatch) }
                 if vm.can_restore {
                     { Button::new("restore-script", props.text(keys::SCRIPT_RESTORE), "", Run::RestoreScriptText).render(&props.dispatch) }

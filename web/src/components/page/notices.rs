@@ -23,8 +23,8 @@ fn notice(notice: &NoticeVm, props: &Props) -> Html {
     html! {
         <div class="notice" key={id} data-name="notice">
             <span>{ with_languages(props.locale, &notice.text) }</span>
-            if let Some((label, action)) = &notice.offer {
-                <button type="button" class="button" data-name="offer" onclick={on_click(&props.dispatch, action.clone())}>{ label.clone() }</button>
+            for (name, (label, action)) in ["offer", "second-offer"].into_iter().zip(&notice.offers) {
+                <button type="button" class="button" data-name={name} onclick={on_click(&props.dispatch, action.clone())}>{ label.clone() }</button>
             }
             <button type="button" class="button dismiss" aria-label={props.text(keys::NOTICE_DISMISS)} onclick={dismiss}>{ "×" }</button>
         </div>

@@ -187,6 +187,7 @@ async fn a_lecture_without_cards_shows_its_slide_and_has_no_score() -> Result {
     course.open("ada").await?;
     course.page.until("student.text('lesson-step').startsWith('1')").await?;
     course.page.until("student.root.querySelectorAll('.lane').length === 5").await?;
+    course.page.until("student.root.querySelector('.scorm-note').offsetHeight === 0").await?;
     course.page.expect("(await student.close()).raw", "").await?;
     course.finish().await
 }

@@ -65,7 +65,7 @@ impl NoticeText {
     }
 }
 
-/// A button on a notice that offers the user an action, such as Undo. A notice has at most one.
+/// A button on a notice that offers the user an action, such as Undo.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Offer {
     /// The locale key of the button's label.
@@ -92,6 +92,8 @@ pub struct Notice {
     /// Additional texts that are shown in the same notice.
     pub extra_texts: Vec<NoticeText>,
     pub offer: Option<Offer>,
+    /// A button after that of `offer`.
+    pub second_offer: Option<Offer>,
     removed_by: RemovedBy,
     /// How many times in a row the same notice was shown.
     pub count: u32,
@@ -133,6 +135,13 @@ impl Notices {
     /// Shows an informational notice whose button is useful only until the next action.
     pub(in crate::store) fn inform_and_offer(&mut self, key: Key, args: Args, offer: Offer) {
         self.add_or_replace(NoticeText::info(key, args), Some(offer), RemovedBy::NextExpire);
+    }
+
+    /// Gives the newest notice a second button, or none.
+    pub(in crate::store) fn set_second_offer(&mut self, offer: Option<Offer>) {
+        if let Some(notice) = self.list.last_mut() {
+            notice.second_offer = offer;
+        }
     }
 
     /// Shows a notice that is also reported to the host page.
@@ -212,6 +221,7 @@ impl Notices {
             extra_texts: Vec::new(),
             removed_by,
             offer,
+            second_offer: None,
             count,
         });
         if self.list.len() > MAX_SHOWN {

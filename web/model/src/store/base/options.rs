@@ -391,8 +391,9 @@ impl Options {
         self.embed.is_embedded |= !panes.is_empty();
         self.embed.panes = panes;
         if let Some(word) = unknown.first() {
-            let all = Pane::ALL.map(Pane::as_str).join(", ");
-            return Err(invalid_choice("panes", word, "the others", &all));
+            let mut args = notice_args("panes", word, "");
+            args.push(("known", Pane::ALL.map(Pane::as_str).join(", ")));
+            return Err(option_error(keys::OPTION_PANE, args));
         }
         Ok(())
     }

@@ -33,6 +33,8 @@ pub(in crate::store) struct Response {
     pub destination: Option<Destination>,
     /// A notice to show after the slide has opened, because opening a run removes notices.
     pub notice: Option<(Key, Args, Offer)>,
+    /// The second button of that notice.
+    pub second_offer: Option<Offer>,
 }
 
 /// The index of a slide or card to show.
@@ -87,7 +89,7 @@ impl LectureActions<'_> {
                 destination = awaited.map(Destination::LinkedSlide);
             }
         }
-        Response { destination, notice: None }
+        Response { destination, ..Response::default() }
     }
 
     /// Opens the slide list at the current slide or card, or closes it.
@@ -195,13 +197,13 @@ impl LectureActions<'_> {
             outcome: Outcome::default(),
         };
         change(&mut editor);
-        let Outcome { place, notice } = editor.outcome;
+        let Outcome { place, notice, second_offer } = editor.outcome;
         let destination = match place {
             Some(Place::Same(index)) => self.stay_on_slide(index),
             Some(Place::Other(index)) => Some(Destination::Slide(index)),
             None => None,
         };
-        Response { destination, notice }
+        Response { destination, notice, second_offer }
     }
 
     /// Returns the current slide so that it is shown again after an edit. Returns `None` if that

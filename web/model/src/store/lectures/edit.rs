@@ -4,8 +4,10 @@ use super::list::{section, title_before};
 use super::stored_view::TabDrawing;
 use crate::action::{Direction, EditedText, SlideEdit, TextField};
 use crate::i18n::{Key, keys};
+use crate::store::base::prefs::Depth;
 use activity::lecture::{Deck, Slide, Title, WordedSlide};
 use std::ops::Range;
+use std::rc::Rc;
 
 /// A lecture after an edit.
 pub(super) struct Draft {
@@ -66,6 +68,13 @@ impl OpenLecture {
                     Some(_) => return None,
                     None => mark.picture.push(TabDrawing::Network.part()),
                 }
+                (keys::LECTURE_CHANGE_WRITE, index)
+            }
+            SlideEdit::SetView(index, depth) => {
+                let Slide::Step(run, _) = &mut slides.get_mut(index)?.slide else {
+                    return None;
+                };
+                Rc::make_mut(run).is_etcd_view = depth == Depth::Etcd;
                 (keys::LECTURE_CHANGE_WRITE, index)
             }
             SlideEdit::Restore(index) => {

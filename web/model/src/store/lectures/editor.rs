@@ -4,7 +4,7 @@ use super::saved::{LectureId, SavedLecture};
 use super::show::pinned_script;
 use super::undo::Change;
 use super::{Lectures, OpenLecture, saved_name};
-use crate::action::{EditedText, Lecture, Run, SlideEdit};
+use crate::action::{Direction, EditedText, Lecture, Run, SlideEdit};
 use crate::effect::Effect;
 use crate::i18n::{Key, Locale, args, keys};
 use crate::store::base::notice::{Args, Notices, Offer};
@@ -39,6 +39,7 @@ pub(super) struct Editor<'a> {
 pub(super) struct Outcome {
     pub place: Option<Place>,
     pub notice: Option<(Key, Args, Offer)>,
+    pub second_offer: Option<Offer>,
 }
 
 /// The index of the slide to show.
@@ -79,7 +80,7 @@ impl Editor<'_> {
         match edit {
             // A title slide with several lines of text joins the previous section, so unfold that.
             SlideEdit::Write(..) | SlideEdit::Restore(_) => list.unfold_around(&deck.slides, index),
-            SlideEdit::ToggleNetwork(_) => {}
+            SlideEdit::ToggleNetwork(_) | SlideEdit::SetView(..) => {}
             SlideEdit::AddTitle => {
                 list.unfolded.push(index);
                 list.open_form(Some(EditedText::Slide(index)));
@@ -99,7 +100,7 @@ impl Editor<'_> {
     }
 
     /// Appends slides to the saved lecture on screen. Without such a lecture, uses the most
-    /// recently used lecture, or creates a new lecture.
+    /// recently used lecture, or creates a new lecture. Adds nothing if it already ends with these slides.
     pub(super) fn add(&mut self, slides: &[WordedSlide]) -> Option<()> {
         let Lectures { open, collection, files, .. } = &*self.lectures;
         let shown = self.current.and(open.as_ref()).and_then(|it| self.editable(it.saved_id?));
@@ -107,17 +108,24 @@ impl Editor<'_> {
         let id = shown.or_else(latest).unwrap_or(collection.unused_id());
         let mut deck =
             collection.get(id).map_or_else(Deck::default, |it| Deck::read(&it.link(), files));
-        let index = deck.slides.len();
         share_script(&mut deck, &slides.first()?.slide, &self.run.timeline);
-        deck.slides.extend_from_slice(slides);
-        let name = saved_name(&deck.name, id, self.locale);
-        let change = self.change(id, None, &deck, keys::LECTURE_CHANGE_APPEND, name.clone())?;
-        self.commit(change, false);
-        self.save();
-        let key = if slides.len() == 1 { keys::LECTURE_ADDED } else { keys::LECTURE_ADDED_ALL };
-        let args = args![name, first = index + 1, last = deck.slides.len()].to_vec();
+        let (name, count) = (saved_name(&deck.name, id, self.locale), slides.len());
+        let key = if deck.slides.ends_with(slides) {
+            self.notices.remove_offers();
+            keys::LECTURE_ADDED_BEFORE
+        } else {
+            deck.slides.extend_from_slice(slides);
+            let change = self.change(id, None, &deck, keys::LECTURE_CHANGE_APPEND, name.clone())?;
+            self.commit(change, false);
+            self.save();
+            if count == 1 { keys::LECTURE_ADDED } else { keys::LECTURE_ADDED_ALL }
+        };
+        let index = deck.slides.len() - count;
+        let args = args![name, count, first = index + 1, last = deck.slides.len()].to_vec();
         let show = Offer::new(keys::LECTURE_SHOW, Lecture::OpenSaved(id, index));
+        let undo = Offer::new(keys::KEYS_UNDO, Lecture::Undo(Direction::Previous));
         self.outcome.notice = Some((key, args, show));
+        self.outcome.second_offer = self.lectures.edits.ends_with_append(id).then_some(undo);
         Some(())
     }
 

@@ -1,6 +1,8 @@
+mod adding;
 mod editing;
 mod own_text;
 mod pictures;
+mod presenting;
 mod random;
 mod storing;
 

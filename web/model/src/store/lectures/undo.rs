@@ -49,6 +49,12 @@ impl EditHistory {
         Some(self.done.pop_if(|(_, last)| last.directly_precedes(next))?.1)
     }
 
+    /// Returns whether the last edit has appended slides to this lecture.
+    pub(super) fn ends_with_append(&self, id: LectureId) -> bool {
+        let last = self.done.last();
+        last.is_some_and(|(_, it)| it.id == id && it.name == keys::LECTURE_CHANGE_APPEND)
+    }
+
     /// Returns the sequence number of the edit that would be undone or redone next.
     pub(in crate::store) fn next_order(&self, direction: Direction) -> Option<Order> {
         let edits = if direction == Direction::Previous { &self.done } else { &self.undone };

@@ -1,8 +1,9 @@
 //! Handles the actions on lectures, and shows their slides.
 
-use crate::action::{Lecture, Panel};
+use crate::action::{Lecture, Panel, SlideEdit};
 use crate::store::Store;
 use crate::store::base::lines::Lines;
+use crate::store::base::prefs::Depth;
 use crate::store::lectures::{Destination, Response, SlideRequest};
 use crate::store::run::demonstrations::Demonstrations;
 use crate::store::screen::choices::Choices;
@@ -10,7 +11,7 @@ use activity::lecture::Slide;
 
 impl Store {
     pub(in crate::store) fn reduce_lecture(&mut self, action: Lecture) {
-        let Response { destination, notice } = match action {
+        let Response { destination, notice, second_offer } = match action {
             Lecture::Share => return self.view.show_panel(Panel::Share, self.offers().panels),
             Lecture::Add(addition) => {
                 if self.playback.is_playing_on() {
@@ -32,7 +33,10 @@ impl Store {
             Some((key, args, _)) if self.offers().lecture.is_frozen => {
                 self.view.notices.inform(key, args)
             }
-            Some((key, args, offer)) => self.view.notices.inform_and_offer(key, args, offer),
+            Some((key, args, offer)) => {
+                self.view.notices.inform_and_offer(key, args, offer);
+                self.view.notices.set_second_offer(second_offer);
+            }
             None => {}
         }
     }
@@ -66,6 +70,20 @@ impl Store {
         self.selection.diagram = choices.selection.diagram;
         if choices.has_stopped_stream {
             self.playback.stop_stream(&self.run);
+        }
+    }
+
+    /// Applies the chosen view to the captioned step on screen. A slide of the user's own lecture
+    /// keeps it, unless the run has left that slide.
+    pub(super) fn set_view_of_slide(&mut self, depth: Depth) {
+        let Some(own) = &mut self.study.own_slide else {
+            return;
+        };
+        own.depth = None;
+        let edit = SlideEdit::SetView(own.index, depth);
+        let is_saved = self.lectures.open.as_ref().is_some_and(|it| it.saved_id.is_some());
+        if is_saved && !self.study.has_left_card(&self.run) {
+            self.reduce_lecture(Lecture::Edit(edit));
         }
     }
 

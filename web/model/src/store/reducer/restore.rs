@@ -120,6 +120,10 @@ impl Store {
             }
             Origin::Reload | Origin::Lesson => {}
         }
+        // The run was between two cards, where neither of them is shown.
+        if SavedText::parse(text).is_some_and(|saved| saved.flag("turning")) {
+            self.lessons().return_to_card();
+        }
         if is_restored && matches!(origin, Origin::Reload | Origin::Library) {
             self.report_earlier_version();
         }

@@ -20,14 +20,11 @@ impl Store {
             View::Theme(theme) => state.prefs.theme = theme,
             View::Locale(locale) => state.prefs.locale = locale,
             View::Depth(depth) => {
-                if let Some(own) = &mut self.study.own_slide {
-                    // The preferred view now applies to the captioned step too.
-                    own.depth = None;
-                }
                 let is_changed = std::mem::replace(&mut state.prefs.depth, depth) != depth;
                 if is_changed && !self.selection.source.is_open {
                     state.prefs.avoid_calls_in_paper_view();
                 }
+                self.set_view_of_slide(depth);
                 if depth == Depth::Paper && self.screen().diagram().diagram == Diagram::Storage {
                     self.choose_diagram(Diagram::Logs);
                 }

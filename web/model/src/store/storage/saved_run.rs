@@ -169,6 +169,9 @@ impl Work<'_> {
             lesson.anchor().name,
             lesson.hints_shown
         );
+        if lesson.pending_card.is_some() {
+            text.push_str("turning true\n");
+        }
         if let Some(files) = &lesson.custom_files {
             let texts = files.texts.iter().map(|(tag, text)| (&**tag, text));
             for (name, file) in texts.chain([(files.kind.script(), &files.script)]) {

@@ -34,6 +34,8 @@ pub struct ResultVm {
 /// Returns the results, sorted so that titles with more words of the query come first. Returns
 /// `None` for a blank query.
 pub(super) fn search(scene: Scene, query: &str) -> Option<FoundVm> {
+    let declared = causes::search::declared_name(query);
+    let query = declared.as_deref().and_then(|name| name.split('.').next_back()).unwrap_or(query);
     // Only ASCII is lowercased, so that an offset in the lowercased text is valid in the original.
     let query = query.to_ascii_lowercase();
     let words = Vec::from_iter(query.split_whitespace().map(|it| scene.locale.synonyms(it)));
@@ -154,6 +156,12 @@ mod tests {
             let is_lesson = |it: &ResultVm| format!("{:?}", it.action).contains("07-when-logs");
             assert!(found.iter().any(is_lesson), "{found:#?}");
         }
+    }
+
+    #[test]
+    fn a_go_signature_finds_what_the_name_of_its_function_finds() {
+        let found = results("en", "func (pr *Progress) MaybeDecrTo(rejected uint64) bool");
+        assert!(!found.is_empty() && found == results("en", "MaybeDecrTo"));
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! The content of the speaker window: what just happened, the notes, and what comes next.
 use super::SlidePlaceVm;
 use crate::i18n::{Key, args, keys};
+use crate::keyboard;
 use crate::store::Store;
 use crate::store::study::StudyState;
 use crate::view_model::Scene;
@@ -199,14 +200,16 @@ fn upcoming(scene: Scene, study: &StudyState) -> Vec<(String, String)> {
     events
 }
 
-/// Returns the action of the button with this name. A slide's button is named `slide-INDEX`.
-pub fn action(name: &str) -> Option<crate::action::Action> {
+/// Returns the action of the button or key with this name. A slide's button is named `slide-INDEX`.
+pub fn action(store: &Store, name: &str) -> Option<crate::action::Action> {
     use crate::action::{Action, Direction, Lecture, Time, View};
     Some(match name {
         "home" => Action::Time(Time::Home),
         "back" => Action::Time(Time::Back),
         "play" => Action::Time(Time::TogglePlay),
         "step" => Action::Time(Time::Step),
+        "left" => keyboard::in_context(store, Time::Back.into()),
+        "right" => keyboard::in_context(store, Time::Step.into()),
         "next" => Action::Time(Time::NextMatch),
         "remote" => Action::Time(Time::Clicker(Direction::Next)),
         "remote-back" => Action::Time(Time::Clicker(Direction::Previous)),
@@ -248,9 +251,10 @@ mod tests {
 
     #[test]
     fn every_button_has_an_action() {
+        let store = Store::fresh();
         for (name, _) in BUTTONS.into_iter().chain(LESSON_BUTTONS) {
-            assert!(action(name).is_some(), "{name}");
+            assert!(action(&store, name).is_some(), "{name}");
         }
-        assert!(action("format-the-disk").is_none());
+        assert!(action(&store, "format-the-disk").is_none());
     }
 }

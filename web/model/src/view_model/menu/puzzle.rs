@@ -157,12 +157,17 @@ fn looks_like_logs(text: &str) -> bool {
 
 /// Returns the relative URL of a puzzle, if there is a puzzle page.
 fn url(scene: Scene, view: &ViewState, logs: &str) -> Option<String> {
+    let logs = utf8_percent_encode(logs.trim_end(), ESCAPED);
+    Some(format!("{}#logs={logs}", page_url(scene, view)?))
+}
+
+/// Returns the relative URL of the puzzle page, if there is one.
+pub fn page_url(scene: Scene, view: &ViewState) -> Option<String> {
     if !scene.offers.page.has_puzzle_page {
         return None;
     }
     let (locale, theme) = (scene.locale.tag(), view.prefs.theme.as_str());
-    let logs = utf8_percent_encode(logs.trim_end(), ESCAPED);
     // The puzzle page passes `depth` back to the app when the user runs the logs there.
     let depth = scene.depth.as_str();
-    Some(format!("puzzle.html?locale={locale}&theme={theme}&depth={depth}#logs={logs}"))
+    Some(format!("puzzle.html?locale={locale}&theme={theme}&depth={depth}"))
 }

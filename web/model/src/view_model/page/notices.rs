@@ -8,8 +8,8 @@ use crate::view_model::Scene;
 pub struct NoticeVm {
     pub id: u32,
     pub text: String,
-    /// The label and the action of an optional button.
-    pub offer: Option<(String, Action)>,
+    /// The label and the action of each button.
+    pub offers: Vec<(String, Action)>,
 }
 
 /// Returns the current notices, oldest first.
@@ -24,11 +24,11 @@ pub fn notices(scene: Scene, view: &ViewState) -> Vec<NoticeVm> {
         if notice.count > 1 {
             text.push_str(&format!(" (×{})", notice.count));
         }
-        let offer = notice.offer.clone();
+        let offers = notice.offer.iter().chain(&notice.second_offer);
         NoticeVm {
             id: notice.id,
             text,
-            offer: offer.map(|offer| (scene.text(offer.label_key), offer.action)),
+            offers: offers.map(|it| (scene.text(it.label_key), it.action.clone())).collect(),
         }
     });
     vms.collect()

@@ -17,7 +17,7 @@ const MAX_GROWTH: i32 = 10;
 /// A lecturer's own text can be longer than that of any card.
 const MIN_OWN_GROWTH: i32 = -5;
 
-/// Keeps the text of `card` fitted, if the card is in a slide's column.
+/// Keeps the text of `card` fitted, if the card is in a slide's column or embedded in a slide.
 #[hook]
 pub(super) fn use_fitted_text(card: NodeRef, vm: Rc<CardVm>) {
     use_effect_with(vm, move |vm| {
@@ -29,7 +29,7 @@ pub(super) fn use_fitted_text(card: NodeRef, vm: Rc<CardVm>) {
 
 fn keep_slide_fitted(card: &NodeRef) -> Option<(SizeObserver, EventListener)> {
     let card = card.cast::<Element>()?;
-    card.closest(".slide-column").ok()??;
+    card.closest(".slide-column, .part[data-theme=projector]:not(.narrow, .presenting)").ok()??;
     // Large type changes the size of the title, but not that of the card.
     let title = card.query_selector(".big-title").ok()??;
     keep_fitted(&[card, title], fit)

@@ -31,7 +31,7 @@ fn a_bad_option_shows_a_notice_and_the_default_cluster_still_opens() {
         ("nodez", "3", keys::OPTION_UNKNOWN),
         ("step", "-1", keys::OPTION_STEP),
         ("mark", "nowhere", keys::OPTION_START),
-        ("panes", "logs pictures", keys::OPTION_CHOICE),
+        ("panes", "logs pictures", keys::OPTION_PANE),
         ("controls", "some", keys::OPTION_CHOICE),
         ("readonly", "perhaps", keys::OPTION_CHOICE),
         ("autoplay", "never", keys::OPTION_CHOICE),

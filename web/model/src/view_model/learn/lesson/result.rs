@@ -62,7 +62,9 @@ pub(super) fn score(scene: Scene, lesson: &Lesson, text: &Text) -> Option<ScoreV
     let counts = (right.len(), right.len() + wrong.len());
     let is_exam = lesson.question_names().any(|name| review(name).is_some());
     let is_handed_in = lesson.is_at_end_of_activity() && scene.offers.study.records_attempts;
-    let ends_path = is_handed_in && lesson.path_position.is_some();
+    // An embed opens a single lesson as a path with one step.
+    let follows_others = lesson.path_position.as_ref().is_some_and(|it| it.step_index > 0);
+    let ends_path = is_handed_in && follows_others;
     let path = ends_path.then(|| lesson.score_of(attempt));
     // If the path's last lesson has no questions, only the score of the path is shown.
     let (counts, path) = match path {

@@ -34,3 +34,15 @@ fn a_path_ends_with_a_button_to_the_library_only_where_the_library_can_open() {
         assert_eq!(store.view.panel.is_some(), has_library, "{option:?}");
     }
 }
+
+#[test]
+fn only_a_path_of_several_lessons_ends_with_the_score_of_the_whole_path() {
+    for (path, steps) in [("01", 1), ("01:whose-log..", 1), ("01,01", 2)] {
+        let mut store = Store::with_options(&[("home", "/"), ("path", path)]);
+        store.reduce(Study::OpenPath { path: path.to_owned(), step: Some(steps - 1) });
+        store.reduce(Study::Start(Box::new(files())));
+        next_until(&mut store, LEAVES_OUT);
+        let score = view_model::learn::lesson::card(&store).and_then(|card| card.score);
+        assert_eq!(score.expect("the lesson has a score").context.len(), steps - 1, "{path}");
+    }
+}

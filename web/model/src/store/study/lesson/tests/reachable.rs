@@ -224,3 +224,35 @@ fn an_embed_that_hides_the_actions_links_to_the_full_app() {
         assert!(!crate::keyboard::is_applicable(&learner.0, &open));
     }
 }
+
+#[test]
+fn the_button_in_the_hint_of_figure_8_leaves_the_new_entry_only_on_n5() {
+    let mut learner = Learner::at_the_goal("09-build-figure-8", ("controls", "mini"));
+    learner.0.view.prefs.stop = Prefs::default().stop;
+    let step_until = |store: &mut Store, is_done: fn(&Store) -> bool| {
+        let is_reached = (0..20).any(|_| {
+            store.reduce(Time::Step);
+            is_done(store)
+        });
+        assert!(is_reached, "at step {}", store.position());
+    };
+    let groups = vec![vec![1, 2], vec![3, 4, 5]];
+    learner.perform(Input::Network(NetworkInput::Partition { groups }));
+    learner.click(Client::ProposeDraft);
+    learner.perform(Input::Node(5, NodeInput::Campaign));
+    step_until(&mut learner.0, |store| store.run.leader() == Some(5));
+    learner.open(Panel::Node);
+    let store = &mut learner.0;
+    let (scene, screen) = (store.scene(), store.screen());
+    let more =
+        view_model::toolbar::node::node_panel(scene, screen, &store.selection, &store.client);
+    let hints = &store.study.lesson.as_ref().unwrap().card(store.locale()).unwrap().hints;
+    let mut buttons = more.unwrap().crashes.into_iter();
+    let named = buttons.find(|it| hints[1][0].text().contains(&it.label));
+    store.reduce(named.expect("the hint names a button").action);
+    step_until(store, |store| !store.run.node(5).unwrap().up);
+    store.repeat(5, Time::Step);
+    let script = store.run.to_bare_script();
+    let expected = "expect stored(5) == 2 && stored(3) == 1 && stored(4) == 1";
+    course::lesson::run(&format!("{script}\n{expected}\n")).expect("only n5 has its entry");
+}
