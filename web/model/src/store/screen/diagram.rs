@@ -10,9 +10,17 @@ impl Screen<'_> {
     /// cannot be drawn here.
     pub fn diagram(&self) -> DiagramChoice {
         let choice = self.selection.diagram.clone().unwrap_or_else(|| self.diagram_of_card());
+        if choice.diagram == Diagram::Logs && self.has_network_in_place_of_logs() {
+            return DiagramChoice::of(Diagram::Network);
+        }
         let is_drawn = self.can_draw(choice.diagram)
             && (choice.diagram != Diagram::Storage || self.depth() == Depth::Etcd);
         if is_drawn { choice } else { DiagramChoice::default() }
+    }
+
+    /// A phone has room for one drawing. A slide has kept the network because it is about that.
+    fn has_network_in_place_of_logs(&self) -> bool {
+        self.offers.lecture.has_only_exit && self.has_kept_network()
     }
 
     fn diagram_of_card(&self) -> DiagramChoice {

@@ -53,12 +53,16 @@ impl Screen<'_> {
         if self.shows_tabs() {
             return self.tab_has_network().then_some(NetworkPlace::Tab);
         }
-        let drawing = self.current_slide().and_then(|(lecture, index)| lecture.tab_drawing(index));
-        if matches!(drawing, Some(TabDrawing::Network)) {
+        if self.has_kept_network() {
             return Some(NetworkPlace::Slide);
         }
         let is_asked_for = self.lesson_of_card().is_some() && self.shows(Layer::Network);
         (is_asked_for && self.offers.page.has_side_in_view).then_some(NetworkPlace::Card)
+    }
+
+    pub(super) fn has_kept_network(&self) -> bool {
+        let drawing = self.current_slide().and_then(|(lecture, index)| lecture.tab_drawing(index));
+        matches!(drawing, Some(TabDrawing::Network))
     }
 
     /// A card that asks for a message's fields needs the room of its tabs for them.

@@ -5,6 +5,7 @@ use crate::keyboard::{self, Focus};
 use crate::store::Store;
 use crate::store::base::prefs::{Depth, Tab};
 use crate::store::screen::network::NetworkPlace;
+use crate::store::screen::sizes::{MeasuredPane, Size};
 use crate::view_model::log_diagram::log_diagram;
 use diagram::{DiagramVm, Role};
 
@@ -80,4 +81,19 @@ fn a_slide_draws_the_discarded_writes_that_its_text_names() {
     store.reduce(Lecture::Add(Addition::Screen));
     let cells = show(&mut store, 0).words(Role::DeletedCell).concat();
     assert!(cells.contains("x=2") && cells.contains("x=3"), "{cells}");
+}
+
+#[test]
+fn a_phone_presents_the_network_of_a_slide_in_place_of_its_logs() {
+    let mut store = author();
+    for words in ["appends x=1", "n3 starts an election"] {
+        step_to(&mut store, words);
+        store.reduce(Lecture::Add(Addition::Screen));
+    }
+    store.reduce(View::Resized(MeasuredPane::Page, Size { width: 390.0, height: 664.0 }));
+    show(&mut store, 0);
+    store.reduce(View::TogglePresentation);
+    assert_eq!(store.screen().network_place(), None);
+    store.reduce(Lecture::Show(1));
+    assert_eq!(store.screen().network_place(), Some(NetworkPlace::Main));
 }
