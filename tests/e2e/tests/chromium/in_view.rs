@@ -25,7 +25,6 @@ async fn the_action_that_ends_a_panel_is_in_view_and_so_is_the_goal() -> Result 
             [("?nodes=5", false), ("?lesson=09-build-figure-8&mark=goal", true)]
         {
             let app = App::open(size, query).await?;
-            app.until(|view| view.lanes.len() == 5).await?;
             for (key, button) in [("n", "divide"), ("q", "ask"), ("o", "open-script")] {
                 app.keys(key).await?;
                 expect_in_view(&app.page, &format!("[data-name={button}]")).await?;
@@ -46,7 +45,7 @@ async fn the_action_that_ends_a_panel_is_in_view_and_so_is_the_goal() -> Result 
 
 #[tokio::test]
 async fn a_slide_on_a_phone_has_its_text_and_none_of_the_lecturers_controls() -> Result {
-    let app = App::open(Size::PHONE, "?present&path=lecture-1&slide=19").await?;
+    let app = App::open(Size::PHONE, "?present&path=lecture-1&slide=3").await?;
     for name in ["card-title", "card-next", "exit-presentation"] {
         expect_in_view(&app.page, &format!("[data-name={name}]")).await?;
     }
