@@ -21,6 +21,7 @@ pub(crate) fn best<'a>(context: &'a DiagramContext<'a>, size: PaneSize) -> Candi
     let pane = Pane { size, audience: context.audience, is_shared: context.lesson.shares_pane };
     let chooser = Chooser { context, size, stretch: Stretch::new(pane, &context.lesson.stretch) };
     match context.policy() {
+        _ if context.is_storage_diagram() => chooser.of_storage(),
         Policy::FreePlay => chooser.of_free_play(),
         Policy::SteadyWrites => chooser.laid_out(chooser.usual()),
         Policy::Repair => chooser.of_repair(context.repair_scope().expect("a repair has a scope")),
@@ -42,6 +43,24 @@ impl<'a> Chooser<'a> {
         let (demand, scale) = self.stretch.fit(demand);
         let demand =
             if self.gives_up_side(&demand, scale) { demand.without_side() } else { demand };
+        let layout =
+            Layout::new(&demand, self.size, scale, self.context.selection.expanded.clone());
+        Candidate { picture, layout }
+    }
+
+    /// The usual picture, at the scale that it has without the side panel. It has that panel only
+    /// if the rows lose nothing by it.
+    fn of_storage(&self) -> Candidate<'a> {
+        let (picture, demand) = self.usual();
+        let (bare, scale) = self.stretch.fit(demand.without_side());
+        let frame = |demand: &Demand| {
+            let layout = Layout::new(&demand.with_entries(0), self.size, scale, None);
+            (layout.arrangement.lane, layout.arrangement.cell, layout.scrolls, layout.sides > 0)
+        };
+        let (lane, cell, scrolls, _) = frame(&bare);
+        let has_side =
+            frame(&demand) == (lane, cell, scrolls, true) && !self.gives_up_side(&demand, scale);
+        let demand = if has_side { Demand { side: demand.side, ..bare } } else { bare };
         let layout =
             Layout::new(&demand, self.size, scale, self.context.selection.expanded.clone());
         Candidate { picture, layout }

@@ -48,6 +48,7 @@ pub(crate) mod thin;
 pub(crate) mod timer;
 pub(crate) mod values;
 
+mod chosen;
 mod notes;
 mod ready;
 mod repair;

@@ -11,6 +11,7 @@ mod random;
 mod repairs;
 mod side;
 mod sizing;
+mod storage;
 mod thin;
 mod truth;
 

@@ -13,9 +13,10 @@ pub(crate) use run::link_settings;
 pub use run::{Impairments, RunContext, RunKind, latest_requests, logs_before_advance};
 pub use selection::{Hover, SelectionContext};
 
+use super::chosen;
 use super::inspected::Target;
 use super::policy::Policy;
-use super::subject::Subject;
+use super::subject::{Diagram, Subject};
 use causes::evidence::{Count, Kind, Outcome};
 use causes::why::{Variable, Watch};
 use cluster::input::MessageId;
@@ -121,6 +122,14 @@ impl<'a> DiagramContext<'a> {
     /// Returns whether the picture shows a card itself, and not a step while the run plays to it.
     pub(crate) fn is_at_card(&self) -> bool {
         self.lesson.mode == Mode::Card && self.lesson.destination.is_none()
+    }
+
+    /// Returns whether this is the Storage diagram itself, in which every lane is either opened or
+    /// thin. A card can also open a lane, and a run without WALs has nothing to open.
+    pub(crate) fn is_storage_diagram(&self) -> bool {
+        self.subject.diagram == Diagram::Storage
+            && chosen::are_exclusive(self)
+            && self.run.nodes.first().is_some_and(|node| super::places::has_rows(self, node))
     }
 
     pub(crate) fn policy(&self) -> Policy {

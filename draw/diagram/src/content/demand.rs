@@ -19,6 +19,11 @@ pub struct Demand {
     pub(crate) has_etcd_values: bool,
     /// Whether the lanes share all the height of the pane.
     pub(crate) fills_height: bool,
+    /// Whether a focus or the Storage diagram has chosen the full lanes. They get all the height
+    /// that they can, so a message's label is in the ruler and not on the borders.
+    pub(crate) is_focused: bool,
+    /// Whether those lanes are all opened.
+    pub(crate) is_storage: bool,
     /// From top to bottom.
     pub(crate) lanes: Vec<LaneDemand>,
     /// The number of bars under each log.

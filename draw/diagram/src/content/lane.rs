@@ -109,7 +109,8 @@ impl Lane {
             head: Head::new(context, row, side),
             values: match places {
                 Some(_) if !node.up => Values::of_lost_memory(context, node.id),
-                _ => Values::new(context, node),
+                Some(_) => Values::with_offset(context, node),
+                None => Values::new(context, node),
             },
             thin: None,
             places,

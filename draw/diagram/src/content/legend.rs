@@ -141,7 +141,8 @@ fn is_used(context: &DiagramContext, topic: Topic) -> bool {
         Topic::Unreported => shows(Layer::Applied) && context.is_etcd_view(),
         Topic::Match | Topic::Next => shows(Layer::Progress),
         Topic::Counted => shows(Layer::Voters),
-        Topic::Thin | Topic::Example => context.lesson.is_open,
+        Topic::Thin => context.lesson.is_open || super::chosen::are_exclusive(context),
+        Topic::Example => context.lesson.is_open,
         Topic::Machine => shows(Layer::StateMachine) && run.has_state_machines,
         Topic::Client | Topic::Request | Topic::StaleRead => {
             run.has_state_machines && !run.is_trace

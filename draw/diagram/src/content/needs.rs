@@ -1,5 +1,6 @@
 //! Finds the [`Demand`] of a picture.
 use super::caption::Anchor;
+use super::chosen;
 use super::context::{Audience, DiagramContext, OwnStep};
 use super::demand::{CellDemand, Demand, Digits, LaneDemand, LogDemand, RepairDemand, SideDemand};
 use super::entries::indexes_of_commands;
@@ -38,11 +39,11 @@ impl Demand {
         Demand::with_alternative(&Picture::new(context, Bystanders::Thin))
     }
 
-    /// Returns the demand of a picture. If the picture has thin lines, `with_full_lanes` is set
-    /// too.
+    /// Returns the demand of a picture. If the picture has thin lines that no focus has asked
+    /// for, `with_full_lanes` is set too.
     pub(crate) fn with_alternative(picture: &Picture) -> Self {
         let mut demand = Demand::of_picture(picture);
-        if demand.lanes.iter().any(|lane| lane.is_thin) {
+        if !demand.is_focused && demand.lanes.iter().any(|lane| lane.is_thin) {
             let full = Picture::new(picture.context, Bystanders::Full);
             demand.with_full_lanes = Some(Rc::new(Demand::of_picture(&full)));
         }
@@ -56,11 +57,16 @@ impl Demand {
         let last_column = log.last_column.max(repair.as_ref().map_or(0, |it| it.log.last_column));
         let bars = [Layer::Committed, Layer::Applied];
         let lowest_bar = bars.iter().rposition(|layer| context.lesson.disclosure.shows(*layer));
+        let is_storage = context.is_storage_diagram();
         let own = Demand {
             policy: context.policy(),
             is_etcd: context.is_etcd_view(),
             has_etcd_values: super::values::has_etcd_values(context),
-            fills_height: !context.policy().is_card() || context.audience == Audience::Room,
+            fills_height: !context.policy().is_card()
+                || context.audience == Audience::Room
+                || is_storage,
+            is_focused: chosen::are_exclusive(context),
+            is_storage,
             lanes: (0..picture.lanes.len()).map(|row| lane(picture, row)).collect(),
             bars: lowest_bar.map_or(0, |at| at + 1),
             digits: digits(context, last_column),
@@ -79,6 +85,7 @@ impl Demand {
             with_full_lanes: None,
         };
         match &context.lesson.destination {
+            Some(card) if own.is_focused != card.is_focused => own,
             Some(card) if picture.bystanders == Bystanders::Full => own.on_the_way_to(card.full()),
             Some(card) => own.on_the_way_to(card),
             None => own,
@@ -121,7 +128,7 @@ fn lane(picture: &Picture, row: usize) -> LaneDemand {
     if bare.is_thin {
         return bare;
     }
-    if is_free_play {
+    if is_free_play || bare.wal_rows > 0 && chosen::are_exclusive(picture.context) {
         let deleted = lane.places.is_none();
         return LaneDemand { progress: true, track: true, deleted, foot: true, ..bare };
     }

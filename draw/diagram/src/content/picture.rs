@@ -14,7 +14,7 @@ use super::places::{self, State};
 use super::side::{self, Panel};
 use super::thin::{self, Bystanders};
 use super::transit::{MessageState, Transit, transits};
-use super::{progress, rows};
+use super::{chosen, progress, rows};
 use cluster::event::LossReason;
 use cluster::view::NetworkFault;
 use i18n::Locale;
@@ -67,6 +67,7 @@ impl<'a> Picture<'a> {
         let label = MessageLabel::new(context, &transits);
 
         let bystanders = match &context.lesson.destination {
+            _ if chosen::are_exclusive(context) => thin::unchosen(context),
             Some(card) => card.thin_nodes(),
             None => thin::bystanders(context, featured, label.as_ref()),
         };
@@ -210,9 +211,7 @@ fn row_of(lanes: &[Lane], node: NodeId) -> Option<usize> {
 fn nodes_to_reveal(context: &DiagramContext, focus: &Focus) -> Vec<NodeId> {
     let mentioned = &context.subject.mentioned;
     let both = focus.nodes.iter().filter(|node| mentioned.contains(node));
-    context
-        .subject
-        .focus
+    chosen::nodes(context)
         .iter()
         .chain(both)
         .chain(mentioned)

@@ -1,4 +1,7 @@
 //! The three rows of an opened lane: `unstable`, `Storage` and the WAL.
+mod moves;
+
+use super::chosen;
 use super::context::DiagramContext;
 use super::deleted::cause;
 use super::entries::{self, Entry, Snapshot};
@@ -6,13 +9,15 @@ use super::index_set::Span;
 use super::labels;
 use super::meaning::Meaning;
 use super::style::Tone;
-use super::subject::Layer;
+use super::subject::{Diagram, Layer};
 use super::values::Value;
 use causes::why::Variable;
 use cluster::event::TruncateReason;
 use cluster::view::{Durability, EntryView, NodeView, PlacesView, RunView, WalRecordView};
 use i18n::{Key, args, keys};
 use raft_core::{Index, NONE, NodeId, Term};
+
+pub(crate) use moves::{Move, MoveKind};
 
 /// The numbers of the rows. A repeated index starts a further row of the WAL.
 pub(crate) const UNSTABLE: usize = 0;
@@ -33,6 +38,10 @@ pub(crate) struct Places {
     pub wal_value: Value,
     /// The HardState in the WAL, longest wording first.
     pub hard_state: Vec<String>,
+    /// What the step has moved from one row to another.
+    pub moved: Option<Move>,
+    /// False while a question is open.
+    pub has_verdicts: bool,
 }
 
 #[derive(Default)]
@@ -58,8 +67,8 @@ pub(crate) enum State {
     Torn,
 }
 
-/// Returns whether a node's lane is opened into three rows. The subject can ask for that, and a
-/// card also opens any node whose `unstable` overrides different entries in `Storage`.
+/// Returns whether a node's lane is opened into three rows. The Storage diagram opens its nodes, and
+/// a card also opens any node whose `unstable` overrides different entries in `Storage`.
 pub(super) fn is_opened(context: &DiagramContext, node: &NodeView) -> bool {
     let is_open_by_itself = || {
         context.is_at_card()
@@ -67,9 +76,14 @@ pub(super) fn is_opened(context: &DiagramContext, node: &NodeView) -> bool {
             && context.lesson.disclosure.verdicts
             && !context.run.storage(node).stale.is_empty()
     };
-    context.is_etcd_view()
-        && (context.subject.opened().contains(&node.id) || is_open_by_itself())
-        && context.run.places(node.id).is_some()
+    let is_chosen =
+        context.subject.diagram == Diagram::Storage && chosen::nodes(context).contains(&node.id);
+    (is_chosen || is_open_by_itself()) && has_rows(context, node)
+}
+
+/// Only the etcd view has the three rows, and a node of a trace has no WAL.
+pub(super) fn has_rows(context: &DiagramContext, node: &NodeView) -> bool {
+    context.is_etcd_view() && context.run.places(node.id).is_some()
 }
 
 impl Places {
@@ -95,11 +109,14 @@ impl Places {
             wal_value: Value::without_causes(context, node.id, Meaning::Wal),
             wal: format!("WAL {}", range_of_wal(context, &view)),
             hard_state: hard_state(context, node),
+            moved: None,
+            has_verdicts: context.lesson.disclosure.verdicts,
         };
         places.add_torn_record(context, &view);
         // A question can ask what `unstable`, `Storage` or the WAL holds. The captions would answer
-        // it, and so would the shadow over the entries that `unstable` overrides.
-        if context.lesson.disclosure.verdicts {
+        // it, and so would the move and the shadow over the entries that `unstable` overrides.
+        if places.has_verdicts {
+            places.moved = Move::of_step(context, node, &places.rows);
             places.shadow = shadow_start(&view).and_then(|first| places.shadow_from(first));
             places.explain_memory(context, node);
             places.explain_disk(context, node);
@@ -109,12 +126,7 @@ impl Places {
 
     /// Returns the last index at which a row has a cell or a snapshot.
     pub(crate) fn last_index(&self) -> Index {
-        let end = |row: &Row| match row.remains.last() {
-            Some((entry, _)) => entry.index,
-            None if row.span.0 <= row.span.1 || row.snapshot.is_some() => row.span.1,
-            None => 0,
-        };
-        self.rows.iter().map(end).max().unwrap_or(0)
+        self.rows.iter().map(Row::last_index).max().unwrap_or(0)
     }
 
     /// Returns the indexes at which the rows differ.
@@ -200,6 +212,15 @@ impl Places {
 }
 
 impl Row {
+    /// Returns the last index at which the row has a cell or a snapshot, or 0 if it is empty.
+    pub(crate) fn last_index(&self) -> Index {
+        match self.remains.last() {
+            Some((entry, _)) => entry.index,
+            None if self.span.0 <= self.span.1 || self.snapshot.is_some() => self.span.1,
+            None => 0,
+        }
+    }
+
     pub(crate) fn tone(&self) -> Tone {
         if self.is_bad { Tone::Bad } else { Tone::Neutral }
     }

@@ -1,4 +1,5 @@
 //! Which rules a picture's layout follows.
+use super::chosen;
 use super::context::{DiagramContext, Mode, OwnStep};
 use raft_core::Index;
 
@@ -52,7 +53,7 @@ impl Policy {
 /// In Predict, the layout of a repair would reveal a rejection. The user can also ask for other
 /// lanes or columns.
 fn may_fix_layout(context: &DiagramContext) -> bool {
-    let is_chosen = !context.subject.focus.is_empty()
+    let is_chosen = chosen::are_exclusive(context)
         || context.selection.expanded.is_some()
         || context.selection.shown_nodes.is_some();
     context.lesson.disclosure.forecasts && !is_chosen

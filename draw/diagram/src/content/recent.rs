@@ -2,10 +2,14 @@
 //! let the cluster run. Free play reserves room for all of it until the next action, so that the
 //! cells do not grow and shrink while a run plays.
 use causes::evidence::{Evidence, Kind, Query, Repair, Struck};
-use raft_core::Index;
+use cluster::input::Input;
+use raft_core::{Index, MessageType, NodeId};
 use std::sync::Arc;
-use timeline::Timeline;
 use timeline::journal::{Fact, RepairScope, Topic};
+use timeline::{Flight, MessageOutcome, Timeline};
+
+/// The most messages that are searched for an append.
+const MAX_SEARCHED: usize = 256;
 
 #[derive(Clone, Debug, Default)]
 pub struct Recent {
@@ -15,6 +19,10 @@ pub struct Recent {
     pub(crate) longest: Index,
     pub(crate) repairs: Vec<Repair>,
     pub(crate) struck: Vec<Struck>,
+    /// The node to which the action was applied.
+    pub(crate) acted_on: Option<NodeId>,
+    /// The follower that the latest write has reached first. The narration follows it there.
+    pub(crate) first_receiver: Option<NodeId>,
     /// The repairs that are in progress.
     pub(crate) scope: Option<Arc<RepairScope>>,
     /// Whether the backoffs and the deleted entries are drawn, as they are at a script's mark.
@@ -49,6 +57,11 @@ impl Recent {
             committed: run.chronicle().nodes().filter_map(committed_by).max().unwrap_or(0),
             repairs,
             struck,
+            acted_on: match action.checked_sub(1).and_then(|at| run.inputs().get(at)) {
+                Some(Input::Node(node, _)) => Some(node),
+                _ => None,
+            },
+            first_receiver: first_receiver(run, topic),
             scope,
             is_drawn: false,
             is_under_load: false,
@@ -59,4 +72,26 @@ impl Recent {
     pub fn without_marks(self) -> Self {
         Recent { repairs: Vec::new(), struck: Vec::new(), scope: None, is_drawn: false, ..self }
     }
+}
+
+/// Finds the latest action after which an append was sent and delivered, and returns the receiver
+/// of the first delivery. `actions` is the topic of the actions.
+fn first_receiver(run: &Timeline, actions: Topic) -> Option<NodeId> {
+    let (journal, flights) = (run.journal(), run.chronicle().flights());
+    let delivery = |flight: Flight| match flight.end {
+        Some((at, MessageOutcome::Delivered))
+            if flight.kind == MessageType::MsgApp && at <= run.position() =>
+        {
+            Some((at, flight))
+        }
+        _ => None,
+    };
+    // An idle cluster sends any number of heartbeats after its last entries.
+    let replicated = journal.latest(Topic::Replication, run.position())?;
+    let end = flights.partition_point(|it| it.sent <= replicated);
+    let (_, latest) = flights.range(0..end).rev().take(MAX_SEARCHED).find_map(delivery)?;
+    let action = journal.latest(actions, latest.sent).unwrap_or(0);
+    let since_action = flights.range(flights.partition_point(|it| it.sent < action)..end);
+    let first = since_action.take(MAX_SEARCHED).filter_map(delivery).min_by_key(|(at, _)| *at);
+    first.map(|(_, flight)| flight.to)
 }

@@ -179,11 +179,6 @@ impl Subject {
         subject
     }
 
-    /// Returns the nodes whose lanes are opened into three rows.
-    pub(crate) fn opened(&self) -> &[NodeId] {
-        if self.diagram == Diagram::Storage { &self.focus } else { &[] }
-    }
-
     pub fn add_nodes(&mut self, nodes: impl IntoIterator<Item = NodeId>) {
         for node in nodes {
             if node != raft_core::NONE && !self.nodes.contains(&node) {

@@ -1,5 +1,6 @@
 //! The thin lines of the nodes that a picture is not about. Adjacent nodes in the same state share
 //! one line.
+use super::chosen;
 use super::context::DiagramContext;
 use super::labels;
 use super::lane::Lane;
@@ -27,15 +28,23 @@ pub(crate) struct Thin {
     pub matched: Option<String>,
     /// Whether this step has changed that `Match`.
     pub is_match_lit: bool,
-    /// Whether selecting the node gives it a full lane. See [`has_fixed_lanes`].
+    /// Whether a click gives the node a full lane. See [`has_fixed_lanes`].
     pub opens: bool,
     /// The neighbours that share the line.
     pub others: Vec<Lane>,
 }
 
-/// Returns whether no lane may move, as during a goal or a repair. A thin line then never opens.
+/// Returns whether no lane may move, as during a goal or a repair. A thin line then opens
+/// only if a focus has made it.
 fn has_fixed_lanes(context: &DiagramContext) -> bool {
-    context.lesson.goal.is_some() || context.repair_scope().is_some()
+    let is_fixed = context.lesson.goal.is_some() || context.repair_scope().is_some();
+    is_fixed && !chosen::are_exclusive(context)
+}
+
+/// Returns the nodes that neither the focus nor the Storage diagram has chosen.
+pub(super) fn unchosen(context: &DiagramContext) -> Vec<NodeId> {
+    let chosen = chosen::nodes(context);
+    context.run.nodes.iter().map(|node| node.id).filter(|node| !chosen.contains(node)).collect()
 }
 
 /// Returns the nodes that have no part in what the picture is about.
@@ -68,7 +77,7 @@ pub(super) fn with_quiet_lanes(lanes: Vec<Lane>, bystanders: &[NodeId]) -> Vec<L
 }
 
 /// Turns the lanes of the bystanders into thin lines. The selected node keeps its lane, unless the
-/// lanes are fixed.
+/// lanes are fixed or chosen.
 pub(super) fn with_thin_lines(
     context: &DiagramContext,
     lanes: Vec<Lane>,
@@ -78,8 +87,8 @@ pub(super) fn with_thin_lines(
     let is_bystander = |lane: &Lane| bystanders.contains(&lane.node);
     let has_strip = lanes.iter().any(|lane| !is_bystander(lane) && lane.progress.is_some());
     // Nodes do not share a line beside a count, in which each voter needs its own row. Nor do they
-    // while the run plays towards a card, because shared lines would keep splitting.
-    let opens = !has_fixed_lanes(context);
+    // beside a focus or on the way to a card, because shared lines would keep splitting.
+    let opens = !has_fixed_lanes(context) && !chosen::are_exclusive(context);
     let may_share = opens
         && context.lesson.destination.is_none()
         && side.iter().all(|it| matches!(it, Panel::Machines(_)));

@@ -59,7 +59,7 @@ fn depth_of(context: &DiagramContext, variable: Variable) -> Depth {
 pub(crate) struct Values {
     /// The labels for `Storage`, `unstable`, `committed` and `applied`. `None` if one is not shown.
     pub words: [Option<Value>; 4],
-    /// Longer texts for `Storage` and `unstable` if they contain a snapshot, longest first.
+    /// Longer texts for `Storage` and `unstable` with a snapshot or an offset, longest first.
     pub details: [Vec<String>; 2],
     /// The text "on disk", which follows the commit index of a node that is down.
     pub on_disk: Option<String>,
@@ -137,6 +137,14 @@ impl Values {
                 values.dashed_bars[1] = Some((log.machine, keys::PICTURE_RAIL_UNREPORTED));
             }
         }
+        values
+    }
+
+    /// Returns the values for an opened lane. Its row shows what `unstable` contains, so the text
+    /// gives the `offset` instead.
+    pub(super) fn with_offset(context: &DiagramContext, node: &NodeView) -> Self {
+        let mut values = Values::new(context, node);
+        values.details[1] = vec![format!("unstable, offset {}", node.log.unstable_offset)];
         values
     }
 

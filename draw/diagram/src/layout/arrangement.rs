@@ -209,7 +209,9 @@ pub(super) fn candidates(pane: PaneKind, demand: &Demand) -> Vec<Arrangement> {
     for folding in FOLDINGS {
         for &(form, panes) in FORMS {
             let can_fold = folding == Folding::Usual || form.cell == Small;
-            if !can_fold || form.cell > largest || !panes.contains(&pane) {
+            // An opened lane has no bottom row, so `Tall` would only repeat `Medium`.
+            let is_repeated = demand.is_storage && form.lane == Tall;
+            if !can_fold || is_repeated || form.cell > largest || !panes.contains(&pane) {
                 continue;
             }
             for &widening in widenings.iter().filter(|it| form.cell == Flat || **it == 0) {

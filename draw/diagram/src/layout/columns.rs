@@ -1,5 +1,6 @@
 //! The columns of the logs: one for each index, except that a fold replaces a range of indexes.
 use super::arrangement::{Arrangement, CellSize};
+use super::words::ARROW_ROOM;
 use crate::content::demand::{Demand, Digits, LogDemand};
 use crate::content::index_set::{IndexSet, Span};
 use crate::content::policy::Policy;
@@ -11,6 +12,9 @@ use sorting::SortWithKey;
 const MIN_SPARE_WIDTH: i32 = 16;
 /// The space after the last column.
 const END_MARGIN: i32 = 2;
+/// The space after the last entry for the arrow of a move and its short label. The Storage diagram
+/// reserves it if the columns have at least the second width.
+const LABELLED_ARROW_ROOM: (i32, i32) = (70, 380);
 /// The distance from the first column to the place of index 0.
 const ZERO_OFFSET: i32 = 8;
 /// The width of a fold in addition to the digits of its range, such as `3–9`.
@@ -64,6 +68,8 @@ pub(crate) struct Columns {
     fold_growth: Index,
     /// The x coordinate at which a last column without an entry is cut off.
     limit: i32,
+    /// The space that opened lanes need after the last entry.
+    arrow_room: i32,
 }
 
 impl Columns {
@@ -98,6 +104,7 @@ impl Columns {
             fold_growth: fold_growth as Index,
             overflow: 0,
             limit: 0,
+            arrow_room: arrow_room(demand, end - x),
         };
         // A repair keeps room for a fold of the entries that are appended before it ends.
         let last_width = if demand.policy == Policy::Repair {
@@ -165,9 +172,9 @@ impl Columns {
     fn last_width(&self) -> i32 {
         let label_width = self.last.to_string().len() as i32 * DIGIT_WIDTH;
         if self.last > self.last_entry {
-            MIN_SPARE_WIDTH.max(label_width) + END_MARGIN
+            MIN_SPARE_WIDTH.max(label_width).max(self.arrow_room) + END_MARGIN
         } else {
-            self.cell.pitch
+            self.cell.pitch + self.arrow_room
         }
     }
 
@@ -239,5 +246,16 @@ impl Columns {
             0 => self.x - ZERO_OFFSET,
             index => self.left(index).midpoint(self.right(index)),
         }
+    }
+}
+
+/// Returns the space after the last entry, among columns of this width.
+fn arrow_room(demand: &Demand, width: i32) -> i32 {
+    if demand.is_storage && width >= LABELLED_ARROW_ROOM.1 {
+        LABELLED_ARROW_ROOM.0
+    } else if demand.lanes.iter().any(|lane| lane.wal_rows > 0) {
+        ARROW_ROOM
+    } else {
+        0
     }
 }

@@ -10,7 +10,8 @@ use super::columns::Cell;
 use super::geometry::{Point, Rect};
 use super::words::{Slots, Words};
 use crate::content::demand::{Demand, LaneDemand};
-use opened::Opened;
+
+pub(crate) use opened::{Opened, PlaceBox};
 
 /// The distance between two lines of single words.
 pub(crate) const LINE: i32 = 13;
@@ -76,7 +77,7 @@ pub(crate) struct Rows {
     /// The centre lines of the commit bar and the applied bar.
     pub bars: [i32; 2],
     pub notes: i32,
-    /// The centre line of the bottom row, which shows the client.
+    /// The centre line of the bottom row, which shows the client. An opened lane has none.
     pub foot: Option<i32>,
     /// The centre line of the Ready line. It equals `foot` unless the lane is opened.
     pub ready: Option<i32>,
@@ -121,14 +122,16 @@ impl Rows {
         words: &Words,
         Spacing { gap, spare }: Spacing,
     ) -> Self {
-        // In narrow free play the label is above the ruler.
-        let has_labels = arrangement.lane != LaneForm::Narrow || demand.policy.is_card();
+        // In narrow free play and with a focus, the label is above the ruler.
+        let is_narrow_play = arrangement.lane == LaneForm::Narrow && !demand.policy.is_card();
+        let has_labels = !is_narrow_play && !demand.is_focused;
         let has_label =
             |row| has_labels && demand.lanes.get(row).is_some_and(|it: &LaneDemand| it.label_above);
         let has_label_room = has_label(row);
         let margin = match (has_label_room, arrangement.lane) {
             (true, _) => LABEL_REACH.1,
             (false, LaneForm::Narrow) => NARROW_TOP_MARGIN,
+            (false, _) if demand.is_focused => NARROW_TOP_MARGIN,
             (false, _) => TOP_MARGIN,
         };
         let gap_at_border = |row| {
@@ -142,6 +145,8 @@ impl Rows {
                 gap / 4
             }
         };
+        let growth = opened::growth(demand, row, arrangement, spare);
+        let spare = spare - growth.total;
         let top = margin + gap_at_border(row) + spare / 2;
         let bottom = gap_at_border(row + 1) + spare - spare / 2;
         let mut lane = demand.lanes[row];
@@ -150,7 +155,7 @@ impl Rows {
             CellSize::Flat => lane.quoted_width > Some(FLAT_COMMAND_WIDTH + arrangement.widening),
             CellSize::Small | CellSize::Slim => lane.quoted_width.is_some(),
         };
-        lane.foot &= arrangement.lane == LaneForm::Tall;
+        lane.foot &= arrangement.lane == LaneForm::Tall || lane.wal_rows > 0;
         let mut builder = Builder {
             demand,
             lane,
@@ -166,8 +171,7 @@ impl Rows {
         };
         match arrangement.lane {
             _ if lane.is_thin => builder.thin(has_label(row + 1)),
-            LaneForm::Narrow if lane.wal_rows > 0 => builder.narrow_opened(),
-            _ if lane.wal_rows > 0 => builder.wide_opened(),
+            _ if lane.wal_rows > 0 => builder.opened(growth.each),
             LaneForm::Tall | LaneForm::Medium => builder.tall(),
             LaneForm::Low => builder.low(),
             LaneForm::Narrow => builder.narrow(has_label(row + 1)),

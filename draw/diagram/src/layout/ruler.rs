@@ -1,9 +1,9 @@
-//! The lines of the ruler. With narrow lanes, it has extra lines of text above the indexes.
+//! The lines of the ruler. With narrow lanes or a focus, it has lines of text above the indexes.
 use super::arrangement::{Arrangement, CellSize, LaneForm};
 use crate::content::demand::Demand;
 
 const INDEXES_HEIGHT: i32 = 22;
-const NARROW_INDEXES_HEIGHT: i32 = 18;
+const LOW_INDEXES_HEIGHT: i32 = 18;
 const LABEL_HEIGHT: i32 = 16;
 const CLIENT_HEIGHT: i32 = 16;
 const LINE_HEIGHT: i32 = 14;
@@ -26,15 +26,17 @@ pub(crate) struct Ruler {
 impl Ruler {
     pub(super) fn new(demand: &Demand, arrangement: Arrangement, sides: usize) -> Self {
         let mut ruler = Ruler::default();
-        if arrangement.lane != LaneForm::Narrow {
-            ruler.indexes = ruler.add_line(INDEXES_HEIGHT);
+        let is_free_play = !demand.policy.is_card();
+        let is_narrow = arrangement.lane == LaneForm::Narrow;
+        if demand.is_focused || is_free_play && is_narrow {
+            ruler.label = Some(ruler.add_line(LABEL_HEIGHT));
+        }
+        if !is_narrow {
+            let height = if demand.is_focused { LOW_INDEXES_HEIGHT } else { INDEXES_HEIGHT };
+            ruler.indexes = ruler.add_line(height);
             ruler.key = Some(ruler.indexes);
             ruler.client = ruler.key;
             return ruler;
-        }
-        let is_free_play = !demand.policy.is_card();
-        if is_free_play {
-            ruler.label = Some(ruler.add_line(LABEL_HEIGHT));
         }
         if is_free_play || arrangement.cell != CellSize::Full {
             ruler.key = Some(ruler.add_line(LINE_HEIGHT) + 1);
@@ -50,7 +52,7 @@ impl Ruler {
                 ruler.counts.push(line);
             }
         }
-        ruler.indexes = ruler.add_line(NARROW_INDEXES_HEIGHT);
+        ruler.indexes = ruler.add_line(LOW_INDEXES_HEIGHT);
         ruler
     }
 

@@ -20,6 +20,8 @@ const SCALES: [Scale; 9] = [
     Scale(117),
     Scale::ONE,
 ];
+/// At this scale, the smallest text is 19 px. The Storage diagram has it on a projector.
+const STORAGE_IN_ROOM: i32 = 160;
 /// Cards are enlarged in steps of this many percent.
 const CARD_STEP: usize = 5;
 /// Up to this scale, enlarging a card may fold settled entries. Otherwise a single log that barely
@@ -53,9 +55,10 @@ impl Scale {
             return Scale::ONE;
         }
         let sample = if own.policy.is_card() { own } else { &own.with_entries(SAMPLE_LOGS[0]) };
-        let (least, _) = limits(audience, own.full_lane_count(), size);
+        let (least, _) = limits(audience, own, size);
         let is_whole = |scale: &Scale| Layout::new(sample, size, *scale, None).is_whole(sample);
-        let mut enlarged = SCALES.into_iter().filter(|it| Scale::ONE < *it && *it <= least);
+        let smaller = SCALES.into_iter().filter(|it| *it < least);
+        let mut enlarged = [least].into_iter().chain(smaller).filter(|it| Scale::ONE < *it);
         enlarged.find(is_whole).unwrap_or(Scale::ONE)
     }
 
@@ -69,7 +72,7 @@ impl Scale {
         cards: &[Demand],
     ) -> Self {
         let base = Scale::least(own, size, audience);
-        let (least, most) = limits(audience, own.full_lane_count(), size);
+        let (least, most) = limits(audience, own, size);
         if !size.is_wide() || base < least {
             return base;
         }
@@ -98,11 +101,12 @@ impl Scale {
     }
 }
 
-fn limits(audience: Audience, lanes: usize, size: PaneSize) -> (Scale, Scale) {
-    let has_few_lanes = lanes <= MAX_LARGE_LANES;
+fn limits(audience: Audience, own: &Demand, size: PaneSize) -> (Scale, Scale) {
+    let has_few_lanes = own.full_lane_count() <= MAX_LARGE_LANES;
     let (least, most) = match (audience, size.height >= LARGE_SCREEN_HEIGHT) {
         (Audience::Desk, _) => (100, 150),
         (Audience::LargeType, _) => (117, 150),
+        (Audience::Room, false) if own.is_storage => (STORAGE_IN_ROOM, 200),
         (Audience::Room, false) => (if has_few_lanes { 150 } else { 117 }, 200),
         (Audience::Room, true) => (if has_few_lanes { 225 } else { 175 }, 300),
     };

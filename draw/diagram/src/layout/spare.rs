@@ -11,6 +11,8 @@ const MAX_REQUEST_HEIGHT: i32 = 72;
 const ROOMY_SIDE_WIDTH: i32 = 108;
 /// The width after the logs that must remain for captions if the side panel columns are widened.
 const CAPTION_ROOM: i32 = 30;
+/// Beside a focus, a full lane gets this many times the spare height of a thin line.
+const FULL_LANE_WEIGHT: i32 = 8;
 
 impl Layout {
     pub(super) fn widen_side(&mut self, demand: &Demand) {
@@ -26,7 +28,7 @@ impl Layout {
     /// free play, the lanes get all of it.
     pub(super) fn share_spare_height(&mut self, demand: &Demand, height: i32) {
         let limits = Vec::from_iter(self.lanes.iter().map(|lane| lane.rows.height * 3 / 2));
-        if demand.policy.is_card() {
+        if demand.policy.is_card() && !demand.is_storage {
             self.open_gaps(demand, height);
             self.grow_history(height);
         }
@@ -34,7 +36,9 @@ impl Layout {
         // The lanes keep their heights when the panel is given up.
         let margin =
             if self.sides > 0 || demand.side.is_given_up { spare.min(RESULT_MARGIN) } else { 0 };
-        let shares = if demand.fills_height {
+        let shares = if demand.is_focused && demand.fills_height {
+            focused_shares(demand, spare - margin)
+        } else if demand.fills_height {
             vec![(spare - margin) / limits.len().max(1) as i32; limits.len()]
         } else {
             self.shares_up_to(&limits, spare - margin)
@@ -72,4 +76,10 @@ impl Layout {
         let total: i32 = wanted.iter().sum();
         wanted.iter().map(|own| own * spare.min(total) / total.max(1)).collect()
     }
+}
+
+fn focused_shares(demand: &Demand, spare: i32) -> Vec<i32> {
+    let weights = demand.lanes.iter().map(|lane| if lane.is_thin { 1 } else { FULL_LANE_WEIGHT });
+    let total: i32 = weights.clone().sum();
+    weights.map(|weight| spare * weight / total).collect()
 }

@@ -11,6 +11,8 @@ pub(crate) const KEY_WIDTH: i32 = 14;
 pub(crate) const STRIP_PADDING: i32 = 6;
 /// The space between a strip's text and the first column.
 pub(crate) const STRIP_GAP: i32 = 18;
+/// The space at the end of an opened lane for the arrow of a move.
+pub(crate) const ARROW_ROOM: i32 = 16;
 /// The least width of a narrow lane.
 pub(super) const MIN_NARROW_WIDTH: i32 = 270;
 /// The first column of a narrow lane follows the word `index` in the ruler.
@@ -72,6 +74,11 @@ impl Slots {
         Slots::new([0, 1, 2, 3].map(|line| (x, line)))
     }
 
+    /// Puts the names of the rows at `x`, and `committed` and `applied` side by side from `bars_x`.
+    fn low_opened(x: i32, bars_x: i32, committed_width: i32) -> Self {
+        Slots::new([(x, 0), (x, 1), (bars_x, 2), (bars_x + committed_width, 3)])
+    }
+
     fn in_head(slots: [(i32, i32); 4]) -> Self {
         Slots { are_in_head: true, ..Slots::new(slots) }
     }
@@ -111,6 +118,9 @@ pub(crate) struct Words {
     /// Whether a narrow lane has no line for the words of its `Progress`. They then take the room
     /// that the carets leave.
     pub is_dense: bool,
+    /// Whether these are the wide lanes of the Storage diagram. Their `Progress` has one line, with
+    /// no fixed place for `Inflights`.
+    pub is_boxed: bool,
 }
 
 impl Words {
@@ -136,6 +146,7 @@ impl Words {
             (false, _) => 38,
         };
         Some(match arrangement.lane {
+            form if demand.is_storage => Words::boxed(&widths, gutter, form),
             LaneForm::Tall | LaneForm::Medium => {
                 Words::tall(demand, &widths, gutter, arrangement.cell)
             }
@@ -172,6 +183,35 @@ impl Words {
             log_x: (values_x + values_width).max(strip_end),
             is_compact,
             is_dense: false,
+            is_boxed: false,
+        }
+    }
+
+    fn boxed(widths: &Widths, gutter: i32, form: LaneForm) -> Self {
+        let head_x = gutter + 41;
+        let values_x = head_x + ROLE_WIDTH + widths.term_extra;
+        let [state, _, matched, next] = widths.progress;
+        let progress = Slots::flowing([state, 0, matched, next], gutter + STRIP_PADDING, i32::MAX);
+        let values_end = values_x + widths.values.into_iter().max().unwrap_or(0);
+        let log_x = values_end.max(progress.slots[3].x + next + STRIP_GAP);
+        let [.., committed, applied] = widths.values;
+        let opened_values = match form {
+            LaneForm::Low => Slots::low_opened(values_x, log_x - committed - applied, committed),
+            _ => Slots::column(values_x),
+        };
+        Words {
+            gutter,
+            disc_x: gutter + 20,
+            disc_radius: 14,
+            head_x,
+            values: opened_values,
+            opened_values,
+            has_keys: true,
+            progress,
+            log_x,
+            is_compact: false,
+            is_dense: false,
+            is_boxed: true,
         }
     }
 
@@ -198,12 +238,13 @@ impl Words {
             disc_radius: 14,
             head_x,
             values: Slots::new(values),
-            opened_values: Slots::column(first),
+            opened_values: Slots::low_opened(first, first, committed),
             has_keys: true,
             progress,
             log_x: values_end.max(strip_end),
             is_compact: false,
             is_dense: false,
+            is_boxed: false,
         }
     }
 
@@ -227,6 +268,7 @@ impl Words {
             log_x: NARROW_LOG_X,
             is_compact: false,
             is_dense: false,
+            is_boxed: false,
         };
         let [storage, unstable, committed, applied] = widths.values;
         if demand.has_etcd_values {
@@ -252,9 +294,10 @@ impl Words {
                 }
                 Slots::flowing(widths, gutter + 3, end)
             };
+            words.is_dense |= demand.is_storage;
             let saved = if words.has_keys { 0 } else { KEY_WIDTH - 2 };
-            let widths = [storage - saved, 0, committed - saved, applied - saved];
-            words.opened_values = Slots::flowing(widths, gutter + 3, end);
+            let widths = [bare(storage), 0, committed - saved, applied - saved];
+            words.opened_values = Slots::flowing(widths, gutter + 3, end - ARROW_ROOM);
             words.opened_values.slots[1] = words.opened_values.slots[0];
         } else {
             let values_width = committed.max(applied) - KEY_WIDTH + 2;

@@ -78,6 +78,7 @@ fn draw_moves(canvas: &mut Canvas, placed: Placed, backoff: &Probes) {
         return;
     };
     let moves = Vec::from_iter(backoff.moves.iter().chain(&backoff.snapshot_move));
+    let is_low = placed.is_narrow() || placed.layout.words.is_boxed;
     let mut groups = Vec::new();
     for (id, &(before, after)) in (0..).zip(moves) {
         let [from, to] = [before, after].map(|it| Point::new(placed.layout.columns.centre(it), y));
@@ -88,7 +89,7 @@ fn draw_moves(canvas: &mut Canvas, placed: Placed, backoff: &Probes) {
         if !canvas.is_taken(Symbol::Caret.area(from)) {
             group = with_outline(group, from);
         }
-        groups.push(with_arc(group, from, to, placed.is_narrow() || before < after));
+        groups.push(with_arc(group, from, to, is_low || before < after));
     }
     groups.into_iter().for_each(|group| canvas.add(group));
 }

@@ -84,8 +84,13 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
     // If the lane has a row for the Ready line, the line goes there.
     if let Some(y) = placed.rows.ready {
         let at = Point::new(placed.layout.columns.x, y);
-        let texts = lane.ready.iter().map(|words| Text::start(words, Font::PLAIN, at));
-        add_ready(canvas, placed, canvas.first_free(texts));
+        let mut texts = lane.ready.iter().map(|words| Text::start(words, Font::PLAIN, at));
+        // In an opened lane, the line makes way for the arrow of a move.
+        let text = match lane.places {
+            Some(_) => texts.find_map(|text| canvas.nearest_free(text, placed.layout.words.head_x)),
+            None => canvas.first_free(texts),
+        };
+        add_ready(canvas, placed, text);
     }
     if let Some(caption) = &lane.narrated_command
         && is_needed(placed, caption)

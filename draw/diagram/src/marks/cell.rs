@@ -107,7 +107,7 @@ fn with_stacked_texts(group: Group, entry: &Entry, area: Rect) -> Group {
     let mut group = group.rect("cell__tab", tab, 4).text("cell__term is-on-tab", term);
     let (lines, font) =
         command_lines(entry, area.width).unwrap_or_else(|| (vec![entry.kind.clone()], Font::PLAIN));
-    let first_y = area.y + 31 - LINE * (lines.len() as i32 - 1) / 2;
+    let first_y = area.y + TAB_HEIGHT.midpoint(area.height) - LINE * (lines.len() as i32 - 1) / 2;
     for (line, words) in (0..).zip(lines) {
         let at = Point::new(area.centre().x, first_y + line * LINE);
         group = group.text(command_class(font), Text::centred(words, font, at));

@@ -15,17 +15,29 @@ use i18n::{args, keys};
 /// that counts.
 pub(super) fn draw_in_lane(canvas: &mut Canvas, placed: Placed) {
     let picture = placed.picture;
-    let (Some(column), Some(strip)) =
-        (picture.side.first().and_then(|it| it.counts().first()), &placed.rows.strip)
-    else {
+    let (Some(column), Some(strip)) = (first_count(picture), &placed.rows.strip) else {
         return;
     };
-    let owner = column.decision.and_then(|it| it.owner()).map(|(node, _)| node);
-    let has_room = |lane: &&Lane| lane.progress.is_none() && lane.thin.is_none();
-    let host = picture.lanes.iter().filter(has_room).min_by_key(|lane| Some(lane.node) != owner);
-    if host.is_some_and(|lane| lane.node == placed.lane.node) {
+    if host(picture, column).is_some_and(|lane| lane.node == placed.lane.node) {
         draw(canvas, picture, column, strip.words[0]);
     }
+}
+
+/// Writes the count in the ruler if no lane has room for it, as when the focus has only followers.
+pub(super) fn draw_in_ruler(canvas: &mut Canvas, picture: &Picture, at: Point) {
+    if let Some(column) = first_count(picture).filter(|it| host(picture, it).is_none()) {
+        draw(canvas, picture, column, at);
+    }
+}
+
+fn first_count<'a>(picture: &'a Picture) -> Option<&'a CountColumn> {
+    picture.side.first()?.counts().first()
+}
+
+fn host<'a>(picture: &'a Picture, column: &CountColumn) -> Option<&'a Lane> {
+    let owner = column.decision.and_then(|it| it.owner()).map(|(node, _)| node);
+    let has_room = |lane: &&Lane| lane.progress.is_none() && lane.thin.is_none();
+    picture.lanes.iter().filter(has_room).min_by_key(|lane| Some(lane.node) != owner)
 }
 
 /// Writes a count on one line: what it counts, the counted nodes, and the result.

@@ -102,12 +102,14 @@ pub(super) fn word(role: Role, id: u64, value: &Value, ink: &'static str, text: 
 fn draw_values(canvas: &mut Canvas, placed: Placed) {
     const INKS: [&str; 4] = [ink::STRONG, ink::STRONG, ink::COMMITTED, ink::APPLIED];
     let (values, places) = (&placed.lane.values, placed.rows.values);
-    let has_keys = placed.layout.words.has_keys;
-    let indent = if has_keys { KEY_WIDTH } else { 0 };
-    let text =
-        |words: &str, at: Point| Text::start(words, Font::PLAIN, Point::new(at.x + indent, at.y));
     for (slot, value) in values.words.iter().enumerate() {
         let Some(value) = value else { continue };
+        // In an opened lane, `Storage` and `unstable` are the names of rows.
+        let has_key = placed.layout.words.has_keys && (slot > 1 || placed.lane.places.is_none());
+        let indent = if has_key { KEY_WIDTH } else { 0 };
+        let text = |words: &str, at: Point| {
+            Text::start(words, Font::PLAIN, Point::new(at.x + indent, at.y))
+        };
         let details = values.details.get(slot).map_or(&[][..], Vec::as_slice);
         let mut longer = details.iter().map(|words| text(words, places[slot]));
         let fitting = longer.find(|text| text.area.right() <= end_of_value(placed, slot));
@@ -116,7 +118,7 @@ fn draw_values(canvas: &mut Canvas, placed: Placed) {
         if let Some(longest) = details.first() {
             group = group.title(&format!("{longest}\n{}", value.definition));
         }
-        if has_keys {
+        if has_key {
             group = with_sample(group, slot, places[slot]);
         }
         // A node that is down has no applied index, so the `on_disk` text uses that space.

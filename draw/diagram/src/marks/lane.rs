@@ -36,8 +36,8 @@ pub(super) fn draw(picture: &Picture, layout: &Layout, row: usize) -> Canvas {
     client::draw_in_lane(&mut canvas, placed);
     head::draw_status(&mut canvas, placed);
     captions::draw(&mut canvas, placed);
-    if layout.words.is_dense {
-        strip::draw_dense_words(&mut canvas, placed);
+    if layout.words.is_dense || layout.words.is_boxed {
+        strip::draw_loose_words(&mut canvas, placed);
     }
     if layout.has_count_in_lane {
         count_line::draw_in_lane(&mut canvas, placed);

@@ -34,7 +34,8 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
     if let Some(deleted) = &lane.deleted {
         draw_deleted(canvas, placed, deleted);
     }
-    draw_shelf_and_bars(canvas, placed);
+    draw_shelf(canvas, placed);
+    draw_bars(canvas, placed);
     draw_outlines(canvas, placed, 0, (1, placed.layout.columns.last_entry), top);
 }
 
@@ -83,7 +84,7 @@ pub(super) fn target(placed: Placed, entry: &Entry) -> Option<Target> {
     }
 }
 
-pub(super) fn draw_shelf_and_bars(canvas: &mut Canvas, placed: Placed) {
+fn draw_shelf(canvas: &mut Canvas, placed: Placed) {
     if let Some((first, last)) = placed.lane.values.shelf {
         // End the shelf before the first entry that `unstable` has replaced, because from there on
         // the cells do not show the entries in `Storage`.
@@ -95,7 +96,6 @@ pub(super) fn draw_shelf_and_bars(canvas: &mut Canvas, placed: Placed) {
             canvas.add(Group::new(Role::Shelf, 0).line("shelf__line", points));
         }
     }
-    draw_bars(canvas, placed);
 }
 
 /// Outlines those entries within a row's `span` that the inspector's open tab refers to.
@@ -114,15 +114,18 @@ pub(super) fn cells_area(placed: Placed, span: Span, top: i32) -> Rect {
     Rect::new(left, top, right - left, placed.rows.cell_height)
 }
 
-pub(super) fn entry_cell(placed: Placed, entry: &Entry, area: Rect, fate: Fate) -> Group {
-    // If a rejection hint names a deleted entry, only that entry gets the thick border, and not the
-    // new entry at the same index.
-    let is_named = match fate {
+fn entry_cell(placed: Placed, entry: &Entry, area: Rect, fate: Fate) -> Group {
+    let (size, is_named) = (placed.layout.columns.cell.size, is_named(placed, entry, fate));
+    cell(entry, area, size, fate, is_named).hue(placed.picture.palette.hue(entry.term))
+}
+
+/// If a rejection hint names a deleted entry, only that entry gets the thick border, and not the
+/// new entry at the same index.
+pub(super) fn is_named(placed: Placed, entry: &Entry, fate: Fate) -> bool {
+    match fate {
         Fate::InLog => placed.lane.named.contains(&entry.index),
         _ => placed.lane.named_deleted == Some(entry.index),
-    };
-    let size = placed.layout.columns.cell.size;
-    cell(entry, area, size, fate, is_named).hue(placed.picture.palette.hue(entry.term))
+    }
 }
 
 pub(super) fn shelf_points(left: i32, right: i32, y: i32) -> Vec<Point> {

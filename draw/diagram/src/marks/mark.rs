@@ -28,8 +28,12 @@ pub enum Role {
     Outline,
     /// The shading over the entries in `Storage` and the WAL that `unstable` overrides.
     Shadow,
-    /// The line between memory and disk, and the texts around the WAL.
+    /// The boxes for the memory and for the disk.
+    Box,
+    /// The names of those boxes, and the texts around the rows in them.
     Disk,
+    /// The arrow from one row of an opened lane to another, and its label.
+    Move,
     /// The background of a `Progress`.
     Strip,
     /// A field of a `Progress`, such as `Match`.
@@ -102,7 +106,9 @@ impl Role {
             Role::Bar => "prefix-bar",
             Role::Outline => "inspected",
             Role::Shadow => "shadow",
+            Role::Box => "place-boxes",
             Role::Disk => "disk",
+            Role::Move => "move",
             Role::Strip => "strip",
             Role::Progress => "strip-word",
             Role::Caret => "caret",
@@ -150,7 +156,7 @@ impl Role {
 
     /// Returns whether the group is a ground: other groups may write text inside its shapes.
     pub fn is_ground(self) -> bool {
-        matches!(self, Role::Strip | Role::Outline | Role::Shadow)
+        matches!(self, Role::Strip | Role::Outline | Role::Shadow | Role::Box)
     }
 }
 

@@ -1,6 +1,9 @@
-//! The three rows of an opened lane, the shading under `unstable`, and the line above the WAL.
+//! The three rows of an opened lane in their boxes, and the shading under `unstable`.
+mod arrow;
+mod boxes;
+
 use super::canvas::Canvas;
-use super::cell::Fate;
+use super::cell::{Fate, cell};
 use super::log;
 use super::mark::{Group, Role, Text, ink, ink_of};
 use super::placed::Placed;
@@ -8,52 +11,53 @@ use super::symbol::Symbol;
 use crate::content::entries::Entry;
 use crate::content::places::{Places, Row, STORAGE, State, UNSTABLE, WAL};
 use crate::layout::geometry::{Point, Rect};
-use crate::layout::words::KEY_WIDTH;
 use font::Font;
 use i18n::keys;
 
 /// The distances from the end of the rows to a caption's pointer, and to the caption.
 const CAPTION_GAPS: (i32, i32) = (9, 17);
-/// The distance from the line between memory and disk to the centre of the text above or below it,
-/// and to the end of the lane.
-const RULE_GAP: i32 = 9;
 
 pub(super) fn draw(canvas: &mut Canvas, placed: Placed, places: &Places) {
     let Some(opened) = &placed.rows.opened else { return };
     let (tops, height) = (&opened.tops, placed.rows.cell_height);
+    boxes::draw(canvas, placed, places, opened);
     if let Some(span) = places.shadow {
-        // A narrow lane has text between its rows, so each row is shaded separately.
+        let mut shadow = Group::new(Role::Shadow, 0);
         let bottom = tops[places.rows.len() - 1] + height;
-        let stretches = if placed.is_narrow() {
-            vec![(tops[STORAGE], tops[STORAGE] + height), (tops[WAL], bottom)]
-        } else {
-            vec![(tops[UNSTABLE] + height, bottom)]
-        };
-        let shadow =
-            stretches.into_iter().fold(Group::new(Role::Shadow, 0), |group, (top, end)| {
-                let area = Rect { height: end - top, ..log::cells_area(placed, span, top) };
-                group.rect("shadow__box", area, 0)
-            });
+        for (top, end) in [(tops[STORAGE], tops[STORAGE] + height), (tops[WAL], bottom)] {
+            let area = Rect { height: end - top, ..log::cells_area(placed, span, top) };
+            shadow = shadow.rect("shadow__box", area, 0);
+        }
         canvas.add(shadow);
     }
-    for (number, row) in places.rows.iter().enumerate() {
-        draw_row(canvas, placed, number, row, tops[number]);
+    for number in 0..places.rows.len() {
+        draw_row(canvas, placed, places, number, tops[number]);
     }
-    log::draw_shelf_and_bars(canvas, placed);
+    log::draw_bars(canvas, placed);
     // In a narrow lane, an outline would touch the text above its row.
     if !placed.is_narrow() {
         for row in [UNSTABLE, STORAGE] {
             log::draw_outlines(canvas, placed, row, places.rows[row].span, tops[row]);
         }
     }
-    draw_disk(canvas, placed, places);
-    for (number, row) in places.rows.iter().enumerate() {
-        draw_caption(canvas, placed, places, number, row);
+    let end = match &places.moved {
+        Some(moved) => arrow::draw(canvas, placed, places, opened, moved),
+        None => placed.layout.columns.right(places.last_index()),
+    };
+    for (number, (row, top)) in places.rows.iter().zip(tops).enumerate() {
+        // The label of the move already says how far the entries have come.
+        let is_labelled = places.moved.as_ref().is_some_and(|it| it.to == number);
+        if row.is_bad || !is_labelled {
+            draw_caption(canvas, placed, row, Point::new(end, top + height / 2));
+        }
+    }
+    for (number, row) in places.rows[..WAL].iter().enumerate() {
+        draw_emptiness(canvas, placed, number, row, tops[number] + height / 2);
     }
 }
 
-fn draw_row(canvas: &mut Canvas, placed: Placed, number: usize, row: &Row, top: i32) {
-    let columns = &placed.layout.columns;
+fn draw_row(canvas: &mut Canvas, placed: Placed, places: &Places, number: usize, top: i32) {
+    let (row, columns) = (&places.rows[number], &placed.layout.columns);
     for group in log::stand_ins(canvas, placed, row.snapshot.as_ref(), row.span, top) {
         canvas.add(group.row(number));
     }
@@ -65,7 +69,10 @@ fn draw_row(canvas: &mut Canvas, placed: Placed, number: usize, row: &Row, top: 
             State::Torn => Fate::Torn,
         };
         let area = log::cells_area(placed, (entry.index, entry.index), top);
-        let cell = log::entry_cell(placed, entry, area, fate);
+        let is_moved = places.moved.as_ref().is_some_and(|it| it.has(number, entry.index));
+        let is_named = is_moved || log::is_named(placed, entry, fate);
+        let cell = cell(entry, area, columns.cell.size, fate, is_named)
+            .hue(placed.picture.palette.hue(entry.term));
         canvas.add(cell.row(number).target(log::target(placed, entry)));
     };
     for span in columns.unfolded(row.span) {
@@ -77,50 +84,27 @@ fn draw_row(canvas: &mut Canvas, placed: Placed, number: usize, row: &Row, top: 
     row.remains.iter().filter(has_column).for_each(add_cell);
 }
 
-/// Draws the line between memory and disk with both names, the WAL's name and its `HardState`.
-fn draw_disk(canvas: &mut Canvas, placed: Placed, places: &Places) {
-    let Some(opened) = &placed.rows.opened else { return };
-    let (words, end) = (&placed.layout.words, placed.layout.side_x() - RULE_GAP);
-    let start = if placed.is_narrow() { words.gutter } else { words.head_x };
-    let rule = [start, end].map(|x| Point::new(x, opened.rule));
-    canvas.add(Group::new(Role::Disk, 0).line("disk__rule", rule.to_vec()));
-
-    let indent = if words.has_keys { KEY_WIDTH } else { 0 };
-    let name =
-        Text::start(&places.wal, Font::PLAIN, Point { x: opened.wal.x + indent, ..opened.wal });
-    canvas.add(super::head::word(Role::Disk, 1, &places.wal_value, ink::STRONG, name));
-
-    let mut add_first_free = |id, texts: Vec<Text>| {
-        if let Some(text) = canvas.first_free(texts) {
-            canvas.add(Group::new(Role::Disk, id).text(ink::SOFT, text));
-        }
-    };
-    let starts = [words.log_x, opened.wal.x + indent].map(|x| Point::new(x, opened.hard_state));
-    let placed_at = |words| starts.map(|at| Text::start(words, Font::PLAIN, at));
-    add_first_free(2, places.hard_state.iter().flat_map(placed_at).collect());
-    let sides =
-        [(3, keys::PICTURE_PLACES_MEMORY, -RULE_GAP), (4, keys::PICTURE_PLACES_DISK, RULE_GAP)];
-    for (id, key, offset) in sides {
-        let (word, y) = (placed.picture.locale.get(key), opened.rule + offset);
-        let text = if placed.is_narrow() {
-            Text::end(word, Font::PLAIN, Point::new(end, y))
-        } else {
-            Text::start(word, Font::PLAIN, Point::new(start, y))
-        };
-        add_first_free(id, vec![text]);
+/// A caption points at its row from the `end` of the rows. If it does not fit there, it goes to a
+/// free part of its row, or is left out.
+fn draw_caption(canvas: &mut Canvas, placed: Placed, row: &Row, end: Point) {
+    let (ink, at) = (ink_of(row.tone()), Point { x: end.x + CAPTION_GAPS.1, ..end });
+    let mut texts = row.caption.iter().map(|words| Text::start(words, Font::BOLD, at));
+    let group = Group::new(Role::Caption, canvas.next_id(Role::Caption));
+    if let Some(text) = canvas.first_free(texts.clone()) {
+        let pointer = Point { x: end.x + CAPTION_GAPS.0, ..end };
+        canvas.add(group.text(ink, text).symbol(ink, Symbol::PointerLeft, pointer));
+    } else if let Some(text) = texts.find_map(|it| canvas.nearest_free(it, placed.layout.columns.x))
+    {
+        canvas.add(group.text(ink, text));
     }
 }
 
-/// A caption points at its row from the right. If it does not fit there, it is left out.
-fn draw_caption(canvas: &mut Canvas, placed: Placed, places: &Places, number: usize, row: &Row) {
-    let Some(opened) = &placed.rows.opened else { return };
-    let x = placed.layout.columns.right(places.last_index());
-    let y = opened.tops[number] + placed.rows.cell_height / 2;
-    let at = Point::new(x + CAPTION_GAPS.1, y);
-    let texts = row.caption.iter().map(|words| Text::start(words, Font::BOLD, at));
-    if let Some(text) = canvas.first_free(texts) {
-        let (ink, pointer) = (ink_of(row.tone()), Point::new(x + CAPTION_GAPS.0, y));
-        let group = Group::new(Role::Caption, canvas.next_id(Role::Caption));
-        canvas.add(group.text(ink, text).symbol(ink, Symbol::PointerLeft, pointer));
+/// Writes that a row is empty, because a blank line would not look like a place for entries.
+fn draw_emptiness(canvas: &mut Canvas, placed: Placed, number: usize, row: &Row, y: i32) {
+    let words = placed.picture.locale.get(keys::PICTURE_MACHINE_EMPTY);
+    let text = Text::start(words, Font::PLAIN, Point::new(placed.layout.columns.x, y));
+    if row.last_index() == 0 && canvas.is_free(text.area) {
+        let group = Group::new(Role::Disk, canvas.next_id(Role::Disk)).row(number);
+        canvas.add(group.text(ink::FAINT, text));
     }
 }

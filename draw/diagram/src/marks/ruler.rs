@@ -32,7 +32,10 @@ pub(super) fn draw(picture: &Picture, layout: &Layout) -> Canvas {
     draw_folds(&mut canvas, picture, layout);
     draw_indexes(&mut canvas, picture, layout);
     if let Some(y) = ruler.label {
-        traffic::draw_ruler_label(&mut canvas, picture, Point::new(MARGIN, y), end);
+        let label_end = traffic::draw_ruler_label(&mut canvas, picture, Point::new(MARGIN, y), end);
+        if layout.has_count_in_lane {
+            count_line::draw_in_ruler(&mut canvas, picture, Point::new(label_end + MARGIN, y));
+        }
     }
     draw_keys_and_client(&mut canvas, picture, layout);
     for (column, y) in picture.side.iter().flat_map(Panel::counts).zip(&ruler.counts) {

@@ -33,7 +33,7 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
     canvas.add(background(placed, strip, y).title(&progress.description));
     let is_dense = placed.layout.words.is_dense;
     if !is_dense {
-        draw_words(canvas, progress, strip);
+        draw_words(canvas, placed, progress, strip);
     }
     draw_blocks(canvas, placed, progress, y);
     let has_moved_back = placed.lane.captions.iter().any(|it| it.part == Some(BackoffPart::Next));
@@ -51,9 +51,10 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
     }
 }
 
-fn draw_words(canvas: &mut Canvas, progress: &Progress, strip: &Strip) {
+fn draw_words(canvas: &mut Canvas, placed: Placed, progress: &Progress, strip: &Strip) {
     for (slot, (value, at)) in progress.words.iter().zip(strip.words).enumerate() {
-        let Some(value) = value else { continue };
+        let has_place = slot != 1 || !placed.layout.words.is_boxed;
+        let Some(value) = value.as_ref().filter(|_| has_place) else { continue };
         let caret = slot.checked_sub(2).map(|at| CARETS[at]);
         let font = if slot == 0 { Font::BOLD } else { Font::PLAIN };
         let indent = if caret.is_some() { CARET_WIDTH } else { 0 };
@@ -66,21 +67,24 @@ fn draw_words(canvas: &mut Canvas, progress: &Progress, strip: &Strip) {
     }
 }
 
-/// Writes the state at either end of a dense lane's strip, and `Match` and `Next` beside their
-/// carets, wherever the other marks have left room.
-pub(super) fn draw_dense_words(canvas: &mut Canvas, placed: Placed) {
+/// Writes the words that have no fixed place, wherever the other marks have left room. A dense lane
+/// has the state at either end of its strip, and `Match` and `Next` beside their carets. A boxed
+/// lane has `Inflights` at either end.
+pub(super) fn draw_loose_words(canvas: &mut Canvas, placed: Placed) {
     let (Some(progress), Some(y)) = (&placed.lane.progress, placed.rows.track) else {
         return;
     };
     let [match_x, next_x] = caret_places(placed, progress);
-    let (left, right) = (placed.layout.words.gutter, placed.layout.side_x());
+    let (words, right) = (&placed.layout.words, placed.layout.side_x());
     for (slot, value) in progress.words.iter().enumerate() {
         let Some(value) = value else { continue };
         let font = if slot == 0 { Font::BOLD } else { Font::PLAIN };
         let before = |x: i32| Text::end(&value.text, font, Point::new(x - DENSE_GAP, y));
         let after = |x: i32| Text::start(&value.text, font, Point::new(x + DENSE_GAP, y));
         let places = match slot {
-            0 => vec![before(right), after(left)],
+            1 if words.is_boxed => vec![after(words.log_x - DENSE_GAP), before(right)],
+            _ if !words.is_dense => continue,
+            0 => vec![before(right), after(words.gutter)],
             2 => vec![before(match_x)],
             3 => vec![after(next_x)],
             // The blocks show `Inflights`.

@@ -228,12 +228,13 @@ fn label_at(
     Some((group, area))
 }
 
-pub(super) fn draw_ruler_label(canvas: &mut Canvas, picture: &Picture, at: Point, end: i32) {
+/// Draws the label on a line of the ruler. Returns the x coordinate at which it ends, or 0.
+pub(super) fn draw_ruler_label(canvas: &mut Canvas, picture: &Picture, at: Point, end: i32) -> i32 {
     let label =
         picture.label.as_ref().and_then(|it| label_at(it, at, 0, |area| area.right() <= end - 2));
-    if let Some((group, _)) = label {
-        canvas.add(group);
-    }
+    let Some((group, area)) = label else { return 0 };
+    canvas.add(group);
+    area.right()
 }
 
 /// Draws the label on a lane's border, with a line to its route. Returns the position of the lane

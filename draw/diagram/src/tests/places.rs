@@ -1,6 +1,7 @@
 //! Tests of the `unstable`, `Storage` and WAL rows of an opened lane.
 use super::random::{PANES, random_input};
 use super::*;
+use crate::context::Mode;
 use crate::disclosure::{Disclosure, Quiz};
 use crate::subject::Layers;
 use cluster::prng::Prng;
@@ -20,7 +21,6 @@ fn opened(run: &Timeline, node: u64) -> DiagramContext<'_> {
     let mut context = DiagramContext::of_run(run);
     context.subject.diagram = crate::subject::Diagram::Storage;
     context.subject.focus = vec![node];
-    context.subject.featured = Some(vec![node]);
     context
 }
 
@@ -61,8 +61,8 @@ fn a_stale_entry_is_drawn_under_its_replacement() {
         row 1: 1 of term 1, cell--stored
         row 2: 1 of term 1, cell--stored
         row 2: 2 of term 1, is-stale
-        Storage 1–1 | unstable from 2* | committed 1 | applied 1
-         | WAL 1–2 | HardState: Term 1, Vote n1, Commit 1 | memory | disk
+        Storage 1–1 | unstable, offset 2* | committed 1 | applied 1
+        WAL 1–2 | memory | lost in a crash | disk | keeps fsynced data | HardState: Term 1, Vote n1, Commit 1
         replaced y=2 | overridden by unstable from index 2 | stale: still on disk, no longer in the log | Next 2: checks entry 1
     "#]].assert_eq(&describe_rows(&opened(&run, 3), 3));
 }
@@ -76,8 +76,8 @@ fn a_repeated_index_starts_another_row_of_the_wal() {
         row 2: 1 of term 1, cell--stored
         row 2: 2 of term 1, is-stale
         row 3: 2 of term 2, cell--stored
-        Storage 1–2 | unstable none | committed 2 | applied 2
-         | WAL 1–2 | HardState: Term 2, Vote none, Commit 1 (not yet fsynced: Commit 2) | memory | disk
+        Storage 1–2 | unstable, offset 3 | committed 2 | applied 2
+        WAL 1–2 | memory | lost in a crash | disk | keeps fsynced data | HardState: Term 2, Vote none, Commit 1 (not yet fsynced: Commit 2) | empty
         stale: a later record replaces it
     "#]]
     .assert_eq(&describe_rows(&opened(&run, 3), 3));
@@ -92,16 +92,16 @@ fn a_crash_leaves_only_the_fsynced_records() {
         row 1: 1 of term 1, cell--stored
         row 2: 1 of term 1, cell--stored
         row 2: 2 of term 1, cell--written
-        Storage 1–1 | unstable from 2 | committed 1 | applied 1
-         | WAL 1–2 | HardState: Term 1, Vote n1, Commit 0 (not yet fsynced: Commit 1) | memory | disk
-        written, not fsynced
+        Storage 1–1 | unstable, offset 2 | committed 1 | applied 1
+        WAL 1–2 | memory | lost in a crash | disk | keeps fsynced data | HardState: Term 1, Vote n1, Commit 0 (not yet fsynced: Commit 1)
+
     "#]]
     .assert_eq(&describe_rows(&opened(&before, 1), 1));
     expect![[r#"
         row 0: 2 of term 1, is-struck
         row 2: 1 of term 1, cell--stored
         Storage none | unstable none
-         | WAL 1–1 | HardState: Term 1, Vote n1, Commit 0 | memory | disk
+        WAL 1–1 | memory | lost in a crash | disk | keeps fsynced data | HardState: Term 1, Vote n1, Commit 0 | empty
         lost: never fsynced | a crash empties the memory
     "#]]
     .assert_eq(&describe_rows(&opened(&after, 1), 1));
@@ -183,6 +183,15 @@ fn check_disk(node: &NodeView, lane: &Drawing) {
     }
 }
 
+fn writing_node(event: &Event) -> Option<u64> {
+    match event {
+        Event::Node(NodeEvent::StageDone { node, work, .. }) => {
+            (work.entries.is_some() || work.snapshot.is_some()).then_some(*node)
+        }
+        _ => None,
+    }
+}
+
 #[test]
 fn in_random_runs_with_crashes_the_rows_are_the_real_unstable_storage_and_disk() {
     let settings = [
@@ -196,7 +205,7 @@ fn in_random_runs_with_crashes_the_rows_are_the_real_unstable_storage_and_disk()
     let runs = sweep::seeds(200).zip(settings.into_iter().cycle());
     let seen = sweep::map(runs, |(seed, setting)| {
         let mut seen = BTreeSet::new();
-        let mut rng = Prng::stream(seed, 1);
+        let (mut rng, mut oracle) = (Prng::stream(seed, 1), Oracle::default());
         let mut run =
             run_to_end(&format!("cluster nodes=3 seed={seed} {setting}\ncampaign 1\nrun 200ms\n"));
         for step in 0..600 {
@@ -214,19 +223,26 @@ fn in_random_runs_with_crashes_the_rows_are_the_real_unstable_storage_and_disk()
                 10 if step % 8 == 0 => Input::Node(node, NodeInput::Campaign),
                 _ => Input::Next,
             };
-            if run.push(input).is_err() || step % 12 != 0 {
+            if run.push(input).is_err() {
                 continue;
             }
+            // Few steps write to a disk, so the picture is of the node that does.
+            let writer = run.events().iter().find_map(writing_node).filter(|_| step % 3 == 0);
+            let Some(node) = writer.or((step % 12 == 0).then_some(node)) else { continue };
             let mut context = opened(&run, node);
             let vm = checked(&context, HUGE);
             check_memory(&run, node, vm.lane(node));
             check_disk(context.run.node(node).unwrap(), vm.lane(node));
             seen.extend(cells(vm.lane(node)).iter().map(|it| (it.row.min(3), it.variant)));
             seen.extend(vm.lane(node).all(Role::Snapshot).map(|it| (it.row.min(3), "snapshot")));
+            seen.extend(vm.lane(node).all(Role::Move).map(|it| (0, it.variant)));
+            assert_eq!(oracle.faults(&run, &vm), [""; 0], "seed {seed} at {}", run.position());
 
             context.locale = [Locale::EN, Locale::ZH][rng.below(2) as usize];
-            if rng.below(2) == 0 {
-                context.subject.featured = None;
+            match rng.below(3) {
+                0 => context.subject.focus.clear(),
+                1 => (context.lesson.mode, context.lesson.is_open) = (Mode::Card, true),
+                _ => {}
             }
             checked(&context, PANES[rng.below(PANES.len() as u64) as usize]);
         }
@@ -235,7 +251,8 @@ fn in_random_runs_with_crashes_the_rows_are_the_real_unstable_storage_and_disk()
     let seen = BTreeSet::from_iter(seen.into_iter().flatten());
     let in_memory = [(0, "cell--unstable"), (0, "snapshot"), (1, "is-stale"), (1, "snapshot")];
     let on_disk = [(2, "cell--written"), (2, "is-torn"), (2, "is-stale"), (3, "cell--stored")];
-    for kind in in_memory.into_iter().chain(on_disk) {
+    let arrows = [(0, "is-write"), (0, "is-fsync"), (0, "is-copy")];
+    for kind in in_memory.into_iter().chain(on_disk).chain(arrows) {
         assert!(seen.contains(&kind) || !sweep::is_full(), "{kind:?} is not among {seen:?}");
     }
 }

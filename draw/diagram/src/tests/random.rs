@@ -1,6 +1,7 @@
 //! Draws random free play. No text may overlap anything, and the diagram must agree with the
 //! events.
 use super::*;
+use crate::subject::Diagram;
 use crate::transit::MessageState;
 use causes::evidence::{Evidence, Query};
 use cluster::input::{MessageId, MessageInput, ReadMode, Request};
@@ -319,7 +320,7 @@ fn inputs_for_long_logs(rng: &mut Prng, run: &Timeline) -> Vec<Input> {
 }
 
 /// Continues a run with long logs, and draws some of its steps in the smallest and the largest
-/// pane. Some pictures have an opened lane, or follow a click on a fold.
+/// pane. Some pictures are of Storage, have a focus, or follow a click on a fold.
 fn play_on_with_long_logs(
     run: &mut Timeline,
     rng: &mut Prng,
@@ -342,10 +343,12 @@ fn play_on_with_long_logs(
         let found = network::faults(run, &context);
         assert!(found.is_empty(), "{found:#?}");
         context.narrated.is_step = true;
-        match rng.below(5) {
+        match rng.below(7) {
             0 => context.depth = Depth::Paper,
-            1 => {
-                context.subject.diagram = crate::subject::Diagram::Storage;
+            1 => context.subject.diagram = Diagram::Storage,
+            5 => context.subject.focus = context.narrated.nodes.clone(),
+            6 => {
+                context.subject.diagram = Diagram::Storage;
                 context.subject.focus = context.narrated.nodes.clone();
             }
             2 => {

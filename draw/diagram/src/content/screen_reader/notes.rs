@@ -90,7 +90,7 @@ fn deleted_entries(context: &DiagramContext, deleted: &Deleted) -> Vec<String> {
     sentences
 }
 
-/// Returns a sentence for each row of an opened lane, and one for its HardState.
+/// Returns a sentence for each row of an opened lane, for its HardState and for its move.
 fn three_rows(context: &DiagramContext, places: &Places) -> Vec<String> {
     let describe = |(entry, state): &(Entry, State)| {
         let key = match state {
@@ -114,5 +114,9 @@ fn three_rows(context: &DiagramContext, places: &Places) -> Vec<String> {
         sentences.extend(row.caption.first().cloned());
     }
     sentences.extend(places.hard_state.first().cloned());
+    if let Some(moved) = &places.moved {
+        let (place, text) = (places::name(moved.to), &moved.wordings[0]);
+        sentences.push(context.fill(keys::SPOKEN_MOVE, args![place, text]));
+    }
     sentences.into_iter().map(|words| context.sentence(&[words])).collect()
 }

@@ -3,12 +3,10 @@ use super::{Builder, HAIRLINE, LABEL_REACH};
 use crate::content::policy::Policy;
 use crate::layout::arrangement::LaneForm;
 
-const CELL_HEIGHT: i32 = 17;
-/// The height of a thin line's text in a narrow pane, where the text is above the cells.
-const WORDS_HEIGHT: i32 = 17;
-/// The distance from the cells to the first bar, and from there to the second.
-const BAR_PITCH: i32 = 4;
-const BOTTOM_MARGIN: i32 = 2;
+/// The height of the cells, the distance from one bar to the next, and the margin under the bars.
+const USUAL: (i32, i32, i32) = (17, 4, 2);
+/// The same beside a focus, whose lanes need the height.
+const TIGHT: (i32, i32, i32) = (15, 3, 1);
 /// A thin line has hardly any margin, so it keeps this distance from the label of a message.
 const LABEL_GAP: i32 = 5;
 
@@ -20,14 +18,16 @@ impl Builder<'_> {
         if self.rows.has_label_room && !is_narrow {
             self.y += label_gap;
         }
-        let top = self.take(if is_narrow { WORDS_HEIGHT } else { 0 });
-        self.rows.cell_height = CELL_HEIGHT;
+        let (height, bar_pitch, margin) = if self.demand.is_focused { TIGHT } else { USUAL };
+        // In a narrow pane, the text is above the cells.
+        let top = self.take(if is_narrow { height } else { 0 });
+        self.rows.cell_height = height;
         let bottom = self.add_cells();
         let middle = self.rows.cells.midpoint(bottom);
-        let words = if is_narrow { top + WORDS_HEIGHT / 2 } else { middle };
+        let words = if is_narrow { top + height / 2 } else { middle };
         (self.rows.disc, self.rows.role, self.rows.notes) = (words, words, middle);
-        self.rows.bars = [bottom + BAR_PITCH, bottom + 2 * BAR_PITCH];
-        self.y += BAR_PITCH * self.demand.bars.max(1) as i32 + BOTTOM_MARGIN;
+        self.rows.bars = [bottom + bar_pitch, bottom + 2 * bar_pitch];
+        self.y += bar_pitch * self.demand.bars.max(1) as i32 + margin;
         if has_label_below {
             self.y += LABEL_REACH.0 + label_gap;
         }

@@ -8,7 +8,7 @@ use crate::layout::geometry::{Point, Rect};
 use crate::layout::words::{STRIP_GAP, STRIP_PADDING};
 
 /// The distance from the top of full cells to the centre of the head.
-pub(super) const HEAD_BESIDE_FULL: i32 = 20;
+const HEAD_BESIDE_FULL: i32 = 20;
 /// The distance from the top of other cells to the centre of the head, in a tall and in a low lane.
 const TALL_HEAD: i32 = 16;
 const LOW_HEAD: i32 = 15;
@@ -17,7 +17,7 @@ const LOW_HEAD: i32 = 15;
 const COMPACT_HEAD: i32 = 6;
 const COMPACT_HEAD_ROOM: i32 = 11;
 /// If a node's disc is centred this far below the top of the cells, its ring clears the strip.
-pub(super) const CLEAR_DISC: i32 = 18;
+const CLEAR_DISC: i32 = 18;
 /// The distance from the centre of the head up to the role.
 const ROLE_RISE: i32 = 9;
 
@@ -85,11 +85,11 @@ impl Builder<'_> {
     }
 
     /// Adds the client's row, if the lane has one, and room for a label on the lower border.
-    pub(super) fn add_foot(&mut self) {
+    fn add_foot(&mut self) {
         if self.lane.foot {
             self.y += self.gap;
             self.rows.foot = Some(self.take(FOOT_HEIGHT) + LINE);
-            self.rows.ready = self.rows.ready.or(self.rows.foot);
+            self.rows.ready = self.rows.foot;
         }
         self.y += LABEL_REACH.0;
     }
@@ -133,7 +133,7 @@ impl Builder<'_> {
             self.y += TRACKLESS_GAP;
             return;
         }
-        if !self.rows.has_label_room {
+        if !self.rows.has_label_room && !self.words.is_boxed {
             self.y += LOW_ARC_ROOM;
         }
         let panel = self.panel(1);
