@@ -1,6 +1,6 @@
 //! Chooses a picture and its layout. Each [`Policy`] lists its candidates, and takes the best.
 use crate::content::context::{Audience, DiagramContext};
-use crate::content::demand::Demand;
+use crate::content::demand::{Demand, SideDemand};
 use crate::content::picture::Picture;
 use crate::content::policy::Policy;
 use crate::content::thin::Bystanders;
@@ -52,15 +52,21 @@ impl<'a> Chooser<'a> {
     /// if the rows lose nothing by it.
     fn of_storage(&self) -> Candidate<'a> {
         let (picture, demand) = self.usual();
-        let (bare, scale) = self.stretch.fit(demand.without_side());
+        let no_side = SideDemand { is_given_up: true, ..SideDemand::default() };
+        let (bare, scale) = self.stretch.fit(Demand { side: no_side, ..demand.clone() });
+        let with_side = Demand { side: demand.side, ..bare.clone() };
         let frame = |demand: &Demand| {
             let layout = Layout::new(&demand.with_entries(0), self.size, scale, None);
             (layout.arrangement.lane, layout.arrangement.cell, layout.scrolls, layout.sides > 0)
         };
         let (lane, cell, scrolls, _) = frame(&bare);
-        let has_side =
-            frame(&demand) == (lane, cell, scrolls, true) && !self.gives_up_side(&demand, scale);
-        let demand = if has_side { Demand { side: demand.side, ..bare } } else { bare };
+        let demand = if frame(&with_side) != (lane, cell, scrolls, true) {
+            bare
+        } else if self.gives_up_side(&with_side, scale) {
+            with_side.without_side()
+        } else {
+            with_side
+        };
         let layout =
             Layout::new(&demand, self.size, scale, self.context.selection.expanded.clone());
         Candidate { picture, layout }

@@ -60,6 +60,9 @@ const MIN_LANE_BESIDE_SIDE: i32 = 60;
 const MIN_ONLY_LANE_BESIDE_SIDE: i32 = 90;
 /// The minimum height of a thin line beside a side panel. It fits two lines of text about a voter.
 const MIN_THIN_LINE_BESIDE_SIDE: i32 = 32;
+/// The space above the thin line of a focus, which brings it level with its text in a side panel.
+const UNDER_BORDER: i32 = 5;
+const UNDER_HEADING: i32 = 34;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Layout {
@@ -243,9 +246,11 @@ impl Layout {
     /// Stacks the lanes from top to bottom. `spacing` is called with each lane's position.
     fn place_lanes(&mut self, demand: &Demand, spacing: impl Fn(usize) -> Spacing) {
         let count = demand.lanes.len();
-        let least = match (self.sides, count) {
-            (0, _) => 0,
-            (_, 1) => MIN_ONLY_LANE_BESIDE_SIDE,
+        // The thin lines of a focus keep their heights when the panel is given up.
+        let has_side = self.sides > 0 || demand.side.is_given_up && demand.side.fills_corners;
+        let least = match count {
+            _ if !has_side => 0,
+            1 => MIN_ONLY_LANE_BESIDE_SIDE,
             _ => MIN_LANE_BESIDE_SIDE,
         };
         let mut top = 0;
@@ -254,7 +259,10 @@ impl Layout {
             let is_in_corner = demand.side.fills_corners && (row == 0 || row + 1 == count);
             let is_low = lane.is_thin && !is_in_corner;
             let least = if is_low { least.min(MIN_THIN_LINE_BESIDE_SIDE) } else { least };
-            let spacing = spacing(row);
+            let mut spacing = spacing(row);
+            if demand.is_focused && lane.is_thin && has_side {
+                spacing.above = if is_in_corner && row == 0 { UNDER_HEADING } else { UNDER_BORDER };
+            }
             let mut rows = Rows::new(demand, row, self.arrangement, &self.words, spacing);
             rows.height = rows.height.max(least + spacing.spare);
             let height = rows.height;

@@ -194,7 +194,9 @@ impl Demand {
     }
 
     pub(crate) fn without_side(&self) -> Self {
-        Demand { side: SideDemand { is_given_up: true, ..SideDemand::default() }, ..self.clone() }
+        let fills_corners = self.is_focused && self.side.fills_corners;
+        let side = SideDemand { is_given_up: true, fills_corners, ..SideDemand::default() };
+        Demand { side, ..self.clone() }
     }
 
     /// Returns the nodes that have thin lines.

@@ -42,6 +42,8 @@ pub(super) struct Spacing {
     pub gap: i32,
     /// Extra height, half of it above the lane's content and half below.
     pub spare: i32,
+    /// Further height above the content.
+    pub above: i32,
 }
 
 /// The rows under the cells, as distances from the bottom of the cells.
@@ -120,7 +122,7 @@ impl Rows {
         row: usize,
         arrangement: Arrangement,
         words: &Words,
-        Spacing { gap, spare }: Spacing,
+        Spacing { gap, spare, above }: Spacing,
     ) -> Self {
         // In narrow free play and with a focus, the label is above the ruler.
         let is_narrow_play = arrangement.lane == LaneForm::Narrow && !demand.policy.is_card();
@@ -147,7 +149,7 @@ impl Rows {
         };
         let growth = opened::growth(demand, row, arrangement, spare);
         let spare = spare - growth.total;
-        let top = margin + gap_at_border(row) + spare / 2;
+        let top = margin + gap_at_border(row) + above + spare / 2;
         let bottom = gap_at_border(row + 1) + spare - spare / 2;
         let mut lane = demand.lanes[row];
         lane.track |= match arrangement.cell {

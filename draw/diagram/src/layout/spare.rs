@@ -34,8 +34,10 @@ impl Layout {
         }
         let spare = (height - self.height()).max(0);
         // The lanes keep their heights when the panel is given up.
-        let margin =
-            if self.sides > 0 || demand.side.is_given_up { spare.min(RESULT_MARGIN) } else { 0 };
+        let side = &demand.side;
+        let has_margin =
+            self.sides > 0 || side.is_given_up && (side.fills_corners || !demand.is_focused);
+        let margin = if has_margin { spare.min(RESULT_MARGIN) } else { 0 };
         let shares = if demand.is_focused && demand.fills_height {
             focused_shares(demand, spare - margin)
         } else if demand.fills_height {
@@ -44,7 +46,7 @@ impl Layout {
             self.shares_up_to(&limits, spare - margin)
         };
         let gap = self.gap;
-        self.place_lanes(demand, |row| Spacing { gap, spare: shares[row] });
+        self.place_lanes(demand, |row| Spacing { gap, spare: shares[row], above: 0 });
         if let Some(last) = self.lanes.last_mut() {
             last.rows.height += margin;
         }
@@ -53,7 +55,7 @@ impl Layout {
     fn open_gaps(&mut self, demand: &Demand, height: i32) {
         for gap in [MAX_GAP, MAX_GAP / 2, 0] {
             self.gap = gap;
-            self.place_lanes(demand, |_| Spacing { gap, spare: 0 });
+            self.place_lanes(demand, |_| Spacing { gap, ..Spacing::default() });
             if self.height() <= height {
                 break;
             }

@@ -105,11 +105,12 @@ fn draw_values(canvas: &mut Canvas, placed: Placed) {
     for (slot, value) in values.words.iter().enumerate() {
         let Some(value) = value else { continue };
         // In an opened lane, `Storage` and `unstable` are the names of rows.
-        let has_key = placed.layout.words.has_keys && (slot > 1 || placed.lane.places.is_none());
+        let is_name = slot < 2 && placed.lane.places.is_some();
+        let has_key = placed.layout.words.has_keys && !is_name;
+        let font = if is_name { Font::BOLD } else { Font::PLAIN };
         let indent = if has_key { KEY_WIDTH } else { 0 };
-        let text = |words: &str, at: Point| {
-            Text::start(words, Font::PLAIN, Point::new(at.x + indent, at.y))
-        };
+        let text =
+            |words: &str, at: Point| Text::start(words, font, Point::new(at.x + indent, at.y));
         let details = values.details.get(slot).map_or(&[][..], Vec::as_slice);
         let mut longer = details.iter().map(|words| text(words, places[slot]));
         let fitting = longer.find(|text| text.area.right() <= end_of_value(placed, slot));

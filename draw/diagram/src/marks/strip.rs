@@ -82,7 +82,7 @@ pub(super) fn draw_loose_words(canvas: &mut Canvas, placed: Placed) {
         let before = |x: i32| Text::end(&value.text, font, Point::new(x - DENSE_GAP, y));
         let after = |x: i32| Text::start(&value.text, font, Point::new(x + DENSE_GAP, y));
         let places = match slot {
-            1 if words.is_boxed => vec![after(words.log_x - DENSE_GAP), before(right)],
+            1 if words.is_boxed => vec![before(right), after(words.log_x - DENSE_GAP)],
             _ if !words.is_dense => continue,
             0 => vec![before(right), after(words.gutter)],
             2 => vec![before(match_x)],

@@ -44,26 +44,20 @@ fn moves(vm: &DiagramVm) -> Vec<String> {
 
 #[test]
 fn a_write_has_three_labelled_arrows_on_the_leader_and_on_the_follower() {
-    for size in [APP, EMBED, PHONE] {
+    let arrows = |size| {
         let pictures = play(&mut stale_tail(), size, Audience::Desk);
-        expect![[r#"
-            n1 write entry 7 (is-write)
-            n1 fsync entry 7 (is-fsync)
-            n1 append entry 7 (is-copy)
-            n2 write entry 7 (is-write)
-            n2 fsync entry 7 (is-fsync)
-            n2 append entry 7 (is-copy)"#]          n1 write entry 7 (is-write)
-            n1 fsync entry 7 (is-fsync)
-            n1 append entry 7 (is-copy)
-            n2 write entry 7 (is-write)
-            n2 fsync entry 7 (is-fsync)
-            n2 append entry 7 (is-copy)"#]          n1 write entry 7 (is-write)
-            n1 fsync entry 7 (is-fsync)
-            n1 append entry 7 (is-copy)
-            n2 write entry 7 (is-write)
-            n2 fsync entry 7 (is-fsync)
-            n2 append entry 7 (is-copy)"#]].assert_eq(&Vec::from_iter(pictures.iter().flat_map(moves)).join("\n"));
-    }
+        Vec::from_iter(pictures.iter().flat_map(moves)).join("\n")
+    };
+    let [in_app, in_embed, on_phone] = [APP, EMBED, PHONE].map(arrows);
+    expect![[r#"
+        n1 write entry 7 (is-write)
+        n1 fsync entry 7 (is-fsync)
+        n1 append entry 7 (is-copy)
+        n2 write entry 7 (is-write)
+        n2 fsync entry 7 (is-fsync)
+        n2 append entry 7 (is-copy)"#]]
+    .assert_eq(&in_app);
+    assert_eq!([&in_embed, &on_phone], [&in_app; 2]);
 }
 
 #[test]

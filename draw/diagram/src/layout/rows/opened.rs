@@ -11,8 +11,10 @@ use crate::layout::words::STRIP_PADDING;
 const ROW_GAP: i32 = 4;
 const TIGHT_GAP: i32 = 2;
 /// Three rows take much height, so their cells are lower than those of a log.
-const FULL_CELL_HEIGHT: i32 = 44;
+const FULL_CELL_HEIGHT: i32 = 42;
 const TIGHT_CELL_HEIGHT: i32 = 20;
+/// The space between the boxes of two nodes. A low lane gets it only from the spare height.
+const LANE_GAP: i32 = 6;
 /// The most that spare height adds to each cell and to each gap.
 const MAX_GROWTH: i32 = 8;
 /// The distance from the top of the memory to the centre of the disc.
@@ -22,8 +24,6 @@ const UNDER_STORAGE: UnderCells = UnderCells { bars: [10, 24], notes: 10, height
 const UNDER_LOW_STORAGE: UnderCells = UnderCells { bars: [3, 7], notes: 14, height: 21 };
 /// The distance from the name of the disk to the HardState, in a low lane.
 const DISK_NAME_WIDTH: i32 = 34;
-/// The distance from the WAL's name to the HardState, if they share a line.
-const WAL_NAME_WIDTH: i32 = 68;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Opened {
@@ -33,7 +33,8 @@ pub(crate) struct Opened {
     pub disk: PlaceBox,
     /// The place of the WAL's name.
     pub wal: Point,
-    /// The start of each of the HardState's one or two lines.
+    /// The start of each of the HardState's one or two lines. On the line of the WAL's name, it
+    /// follows that name.
     pub hard_state: Vec<Point>,
 }
 
@@ -64,7 +65,7 @@ pub(super) fn growth(demand: &Demand, row: usize, arrangement: Arrangement, spar
     // bars follow `Storage`.
     let rows = (WAL + demand.lanes[row].wal_rows) as i32;
     let parts = if arrangement.lane == LaneForm::Narrow { rows } else { 2 * rows + 2 };
-    let each = (spare / parts).min(MAX_GROWTH);
+    let each = ((spare - LANE_GAP) / parts).clamp(0, MAX_GROWTH);
     Growth { each, total: each * parts }
 }
 
@@ -83,7 +84,11 @@ impl Builder<'_> {
             LaneForm::Low => self.low_opened(TIGHT_GAP + growth),
             LaneForm::Narrow => self.narrow_opened(),
         }
-        self.y += if self.demand.is_focused { HAIRLINE } else { LABEL_REACH.0 };
+        self.y += match form {
+            _ if !self.demand.is_focused => LABEL_REACH.0,
+            LaneForm::Tall | LaneForm::Medium => LANE_GAP,
+            LaneForm::Low | LaneForm::Narrow => HAIRLINE,
+        };
     }
 
     /// Each value is level with the cells or the bar that it describes.
@@ -150,7 +155,7 @@ impl Builder<'_> {
         let tops = self.add_wal_rows(unstable, TIGHT_GAP);
         let hard_state = if self.demand.is_storage {
             self.rows.ready = Some(name);
-            Point { x: wal.x + WAL_NAME_WIDTH, ..wal }
+            wal
         } else {
             Point { y: self.take(line) + LINE / 2, ..wal }
         };

@@ -13,7 +13,7 @@ const REACH: i32 = 13;
 /// The space between the arrow and the cells at its ends.
 const CELL_GAP: i32 = 2;
 /// The space between the upright part and a text, or the end of the lane.
-const CLEARANCE: i32 = 6;
+const CLEARANCE: i32 = 7;
 
 /// Draws the arrow with its label, and returns the x coordinate of its upright part.
 pub(super) fn draw(

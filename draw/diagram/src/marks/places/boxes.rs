@@ -12,9 +12,11 @@ use font::Font;
 use i18n::{Key, keys};
 
 /// The space between a box and the end of the lane.
-const END_MARGIN: i32 = 2;
+const END_MARGIN: i32 = 4;
 /// The least distance from the left edge of a box to the node's disc, which clears its ring.
 const DISC_MARGIN: i32 = 5;
+/// The space between the WAL's name and the HardState, if they share a line.
+const WORD_GAP: i32 = 12;
 /// The width at which a HardState of two lines breaks after its term.
 const HARD_STATE_WIDTH: i32 = 130;
 
@@ -24,13 +26,17 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed, places: &Places, opened:
     let boxes = Group::new(Role::Box, 0).rect(memory, area(placed, opened.memory), 6);
     canvas.add(boxes.rect("place-box is-disk", area(placed, opened.disk), 6));
 
-    let name = Text::start(&places.wal, Font::PLAIN, opened.wal);
+    let name = Text::start(&places.wal, Font::BOLD, opened.wal);
+    let mut hard_state = opened.hard_state.clone();
+    if hard_state[0].y == opened.wal.y {
+        hard_state[0].x = name.area.right() + WORD_GAP;
+    }
     canvas.add(word(Role::Disk, 0, &places.wal_value, ink::STRONG, name));
     let of_memory = [keys::PICTURE_PLACES_MEMORY, keys::PICTURE_PLACES_MEMORY_FATE];
     draw_name(canvas, placed, opened.memory, of_memory);
     let of_disk = [keys::PICTURE_PLACES_DISK, keys::PICTURE_PLACES_DISK_FATE];
     draw_name(canvas, placed, opened.disk, of_disk);
-    draw_hard_state(canvas, places, &opened.hard_state);
+    draw_hard_state(canvas, places, &hard_state);
 }
 
 fn area(placed: Placed, place: PlaceBox) -> Rect {

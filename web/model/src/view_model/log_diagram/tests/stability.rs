@@ -15,7 +15,8 @@ use cluster::prng::Prng;
 use cluster::view::NodeView;
 use diagram::fixture::moves::{Reason, Watcher};
 use diagram::fixture::oracle::{self, Oracle};
-use diagram::{Arrangement, CellSize, DiagramVm, Ground, Point, Role, Scale};
+use diagram::subject::Diagram;
+use diagram::{Arrangement, CellSize, DiagramVm, Drawing, Ground, Point, Role, Scale};
 use std::collections::BTreeMap;
 use test_support::panes::{Screen, other_embeds};
 use test_support::sweep;
@@ -43,6 +44,8 @@ struct Still {
     /// The number of nodes, whether the clients' history is shown, and whether steady writes are
     /// on. If one of them changes, the layout may change too.
     occasion: (usize, bool, bool),
+    /// The same holds for the opened nodes, and for the runs and the torn record of their WALs.
+    opened: Vec<(u64, usize, bool)>,
     action: Option<usize>,
     scale: Scale,
     arrangement: Arrangement,
@@ -57,7 +60,12 @@ impl Still {
         let disc =
             |lane: &diagram::LaneVm| Point { y: lane.top + lane.head.disc.y, ..lane.head.disc };
         let cells = vm.all(Role::Cell).map(|cell| (cell.id, cell.marks[0].shape.boxes()[0].x));
+        let opened = vm.lanes.iter().filter(|lane| is_opened(&lane.drawing)).map(|lane| {
+            let places = store.lab().cluster().unwrap().places(lane.head.node, 0..=0).unwrap();
+            (lane.head.node, places.wal.len(), places.torn.is_some())
+        });
         Still {
+            opened: opened.collect(),
             occasion: (vm.lanes.len(), vm.history.is_some(), store.run.is_under_load()),
             action: store.run.timeline.journal().latest(Topic::Action, store.position()),
             scale: vm.scale,
@@ -69,7 +77,7 @@ impl Still {
     }
 
     fn assert_follows(&self, before: &Still, at: &str) {
-        if self.occasion != before.occasion {
+        if self.occasion != before.occasion || self.opened != before.opened {
             return;
         }
         assert_eq!(self.scale, before.scale, "{at}");
@@ -87,13 +95,18 @@ impl Still {
     }
 }
 
+fn is_opened(lane: &Drawing) -> bool {
+    lane.all(Role::Box).next().is_some()
+}
+
 /// Asserts that a running node's lane shows its four named values and, for a follower, `Match`,
 /// `Next` and a block for each element of `Inflights`.
 fn assert_complete(store: &Store, vm: &DiagramVm, node: &NodeView, at: &str) {
     let (lane, log) = (vm.lane(node.id), node.log);
     let values = Vec::from_iter(lane.all(Role::Value).map(|it| it.words()));
     assert_eq!(values.len(), 4, "{at}");
-    assert!(values[0].starts_with("Storage ") && values[1].starts_with("unstable "), "{at}");
+    assert!(values[0].starts_with("Storage ") && values[1].starts_with("unstable"), "{at}");
+    assert!(!is_opened(lane) || lane.words(Role::Disk).contains(", Commit "), "{at}");
     assert_eq!(
         values[2..],
         [format!("committed {}", log.committed), format!("applied {}", log.applied)]
@@ -105,10 +118,14 @@ fn assert_complete(store: &Store, vm: &DiagramVm, node: &NodeView, at: &str) {
         && leader.id != node.id
     {
         let words = lane.words(Role::Progress).replace('*', "");
-        // With more than three lanes, a phone can leave these two values to their carets.
-        let is_dense = vm.arrangement.lane == diagram::LaneForm::Narrow && vm.lanes.len() > 3;
+        // With more than three lanes or in Storage, a phone can leave these values to their carets.
+        let is_crowded = vm.lanes.len() > 3 || is_opened(lane);
+        let is_dense = vm.arrangement.lane == diagram::LaneForm::Narrow && is_crowded;
         let carets = Vec::from_iter(lane.all(Role::Caret).map(|it| &*it.title)).join(" | ");
         let words = if is_dense { carets } else { words };
+        // In Storage, `Inflights` comes last.
+        let words =
+            words.split(" | Inflights").next().filter(|_| is_opened(lane)).unwrap_or(&words);
         assert!(
             words.ends_with(&format!("Match {} | Next {}", progress.matched, progress.next)),
             "{at}"
@@ -203,7 +220,10 @@ impl Film {
         }
         let panes = panes(store.lab().nodes().len(), store.screen().depth() == Depth::Etcd);
         self.stills.resize_with(panes.len(), || None);
-        let command = narrated_command(store);
+        let choice = store.screen().diagram();
+        let is_focused = choice.diagram == Diagram::Storage || !choice.focus.is_empty();
+        // The command can be in a log that the user has made a thin line.
+        let command = narrated_command(store).filter(|_| !is_focused);
         let locale = store.locale();
         let widths = panes.iter().map(|(size, _)| size.width as i32);
         let extremes = [widths.clone().min(), widths.max()];
@@ -215,7 +235,8 @@ impl Film {
                 if vm.lanes.iter().any(|lane| lane.head.node == node.id && lane.head.is_thin) {
                     let is_bystander =
                         self.watcher.as_ref().is_some_and(|it| it.is_bystander(node.id));
-                    assert!(is_bystander, "{at}: n{} has a thin line", node.id);
+                    let is_unchosen = is_focused && !choice.focus.contains(&node.id);
+                    assert!(is_bystander || is_unchosen, "{at}: n{} has a thin line", node.id);
                 } else if node.up && store.screen().depth() == Depth::Etcd {
                     assert_complete(store, &vm, &node, &at);
                 }
@@ -249,10 +270,21 @@ impl Film {
 
 #[test]
 fn nothing_overlaps_or_jumps_in_a_scenario() {
-    let runs = script::library::ALL.iter().flat_map(|&id| [(id, "etcd"), (id, "paper")]);
-    let faults = sweep::map(sweep::sample(runs), |(id, depth)| {
+    assert_still_in_scenarios(&[("depth", "etcd"), ("depth", "paper")]);
+}
+
+#[test]
+fn nothing_overlaps_or_jumps_in_storage_or_with_a_focus() {
+    assert_still_in_scenarios(&[("diagram", "storage")]);
+    assert_still_in_scenarios(&[("focus-nodes", "1,3")]);
+}
+
+/// Films the scenarios once with each of these options.
+fn assert_still_in_scenarios(options: &[(&str, &str)]) {
+    let runs = script::library::ALL.iter().flat_map(|&id| options.iter().map(move |it| (id, *it)));
+    let faults = sweep::map(sweep::sample(runs), |(id, option)| {
         let (mut store, mut film) =
-            (Store::with_options(&[("scenario", id), ("depth", depth)]), Film::default());
+            (Store::with_options(&[("scenario", id), option]), Film::default());
         let end = store.run.timeline.len();
         store.reduce(Time::Seek(0));
         for locale in [Locale::EN, Locale::ZH].into_iter().cycle() {
