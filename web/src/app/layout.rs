@@ -34,6 +34,7 @@ use crate::components::widgets::memo::memo;
 use crate::components::widgets::props::Props;
 use crate::effects::dropped::Dropped;
 use crate::effects::{self};
+use diagram::subject::Diagram;
 use model::action::{Action, Panel, Study, View};
 use model::i18n::{Locale, keys};
 use model::mode::{Offers, PageLayout};
@@ -155,6 +156,7 @@ impl Layout<'_> {
             self.has_card_below().then_some("card-below"),
             view.prefs.ignores_characters.then_some("no-character-keys"),
             self.is_etcd_view().then_some("etcd-view"),
+            (screen.diagram().diagram == Diagram::Storage).then_some("shows-storage"),
             self.has_panel().then_some("has-panel"),
             self.store.lab().rules().off().next().map(|_| "has-rule-off"),
             self.has_only_caption().then_some("caption-only"),

@@ -134,7 +134,8 @@ pub(crate) struct SideDemand {
     /// The number of lines that the counts need above the lanes if there is no room for a side
     /// panel.
     pub count_lines: usize,
-    /// Whether a panel's heading and result reach into the first and the last lane.
+    /// Whether a panel's heading and result reach into the first and the last lane. With a focus it
+    /// stays set when the panel is given up, so that the thin lines keep their heights.
     pub fills_corners: bool,
     /// Whether the logs have taken the width of the panel, so that a count is a line in a lane.
     pub is_given_up: bool,

@@ -257,21 +257,23 @@ pub(super) fn entries(
     };
     let later = view.wal.iter().skip(row.saturating_sub(STORAGE));
     let overwritten_from = later.map(|it| if it.follows_snapshot { 1 } else { it.first }).min();
+    let is_in_log =
+        |entry: &EntryView| context.run.term_at(node.id, entry.index) == Some(entry.term);
     let is_stale = |entry: &EntryView| {
         let is_overwritten = row >= WAL && overwritten_from.is_some_and(|it| it <= entry.index);
-        let is_overridden = shadow_start(&view).is_some_and(|it| it <= entry.index)
-            && context.run.term_at(node.id, entry.index) != Some(entry.term);
+        let is_overridden =
+            shadow_start(&view).is_some_and(|it| it <= entry.index) && !is_in_log(entry);
         context.lesson.disclosure.verdicts && (is_overwritten || is_overridden)
     };
     let place = name(row);
     let entry = |view: &EntryView| {
         let (index, term, value) =
             (view.index, view.term, entries::describe(context, node.id, view));
-        let is_in_log = context.run.term_at(node.id, index) == Some(term);
+        let watch = context.watch(node.id, Variable::Entry(index));
         let entry = Entry {
             is_hatched: row == UNSTABLE,
             is_synced: row < WAL || view.durability == Durability::Stored,
-            watch: if is_in_log { context.watch(node.id, Variable::Entry(index)) } else { None },
+            watch: watch.filter(|_| is_in_log(view)),
             title: context.fill(keys::PICTURE_PLACES_TITLE, args![place, index, term, value]),
             ..Entry::plain(context, node.id, view)
         };

@@ -24,7 +24,8 @@ pub(crate) struct Thin {
     pub name: String,
     /// The role, followed by the status and an outdated term, in ever shorter versions.
     pub wordings: Vec<String>,
-    /// The leader's `Match` for these nodes, if another lane has a strip to compare it with.
+    /// The leader's `Match` for these nodes, if another lane has a strip to compare it with or
+    /// the headline can be about them.
     pub matched: Option<String>,
     /// Whether this step has changed that `Match`.
     pub is_match_lit: bool,
@@ -160,16 +161,18 @@ fn thin_line(context: &DiagramContext, lane: Lane, others: Vec<Lane>, has_strip:
     }
     let comma = context.text(keys::SPOKEN_COMMA);
     let wordings = (1..=parts.len()).rev().map(|count| parts[..count].join(&comma)).collect();
-    // During a repair, the headline can be about a thin line, and its acknowledgement must show.
+    // During a repair or beside a focus, the headline can be about a thin line, and its
+    // acknowledgement must show.
     let is_in_repair = context.repair_scope().is_some();
+    let is_narrated = is_in_repair || chosen::are_exclusive(context);
     let [match_name, _] = caret_names(context.depth);
-    let shows_match = has_strip && (context.is_etcd_view() || is_in_repair);
+    let shows_match = has_strip && context.is_etcd_view() || is_narrated && lane.progress.is_some();
     let matched = match matched(context, &lane) {
         Some(index) if shows_match => Some(format!("{match_name} {index}")),
         _ => None,
     };
     let match_word = lane.progress.as_ref().and_then(|progress| progress.words[2].as_ref());
-    let is_match_lit = is_in_repair && match_word.is_some_and(|it| it.is_lit);
+    let is_match_lit = is_narrated && match_word.is_some_and(|it| it.is_lit);
     let thin =
         Thin { name, wordings, matched, is_match_lit, opens: !has_fixed_lanes(context), others };
     Lane { thin: Some(thin), is_tinted: lane.is_tinted && is_in_repair, ..quiet(lane) }

@@ -22,6 +22,8 @@ const SCALES: [Scale; 9] = [
 ];
 /// At this scale, the smallest text is 19 px. The Storage diagram has it on a projector.
 const STORAGE_IN_ROOM: i32 = 160;
+/// The Storage diagram is enlarged only to this width, which has seven entries and a side panel.
+const MIN_ENLARGED_STORAGE_WIDTH: i32 = 870;
 /// Cards are enlarged in steps of this many percent.
 const CARD_STEP: usize = 5;
 /// Up to this scale, enlarging a card may fold settled entries. Otherwise a single log that barely
@@ -77,6 +79,7 @@ impl Scale {
             return base;
         }
         match own.policy {
+            _ if own.is_storage => largest_for_storage(own, size, (base, most)),
             Policy::Card => {
                 let limited_by = |most, card| largest_for_card(card, size, (base, most));
                 cards.iter().chain([own]).fold(most, limited_by)
@@ -120,6 +123,13 @@ fn largest_for_free_play(own: &Demand, size: PaneSize, (base, most): (Scale, Sca
     };
     let mut larger = SCALES.into_iter().filter(|it| Scale(125).max(base) <= *it && *it <= most);
     larger.find(changes_nothing).unwrap_or(base)
+}
+
+fn largest_for_storage(own: &Demand, size: PaneSize, (base, most): (Scale, Scale)) -> Scale {
+    let frame = |scale| Look::new(&own.with_entries(SAMPLE_LOGS[0]), size, scale).frame;
+    let is_wide = |scale: &Scale| scale.undo(size.width) >= MIN_ENLARGED_STORAGE_WIDTH;
+    let mut larger = SCALES.into_iter().filter(|it| base < *it && *it <= most && is_wide(it));
+    larger.find(|scale| frame(*scale) == frame(base)).unwrap_or(base)
 }
 
 fn largest_for_card(card: &Demand, size: PaneSize, (base, most): (Scale, Scale)) -> Scale {

@@ -75,13 +75,14 @@ fn draw_row(canvas: &mut Canvas, placed: Placed, places: &Places, number: usize,
             .hue(placed.picture.palette.hue(entry.term));
         canvas.add(cell.row(number).target(log::target(placed, entry)));
     };
-    for span in columns.unfolded(row.span) {
+    let tail_start = row.tail.first().map_or(row.span.0, |(entry, _)| entry.index);
+    for span in columns.unfolded((row.span.0, tail_start - 1)) {
         placed.picture.entries_in_row(placed.lane, number, span).iter().for_each(&mut add_cell);
     }
     let has_column = |(entry, _): &&(Entry, State)| {
         entry.index <= columns.last_entry && columns.fold_at(entry.index).is_none()
     };
-    row.remains.iter().filter(has_column).for_each(add_cell);
+    row.tail.iter().chain(&row.remains).filter(has_column).for_each(add_cell);
 }
 
 /// A caption points at its row from the `end` of the rows. If it does not fit there, it goes to a

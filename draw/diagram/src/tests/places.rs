@@ -1,7 +1,7 @@
 //! Tests of the `unstable`, `Storage` and WAL rows of an opened lane.
 use super::random::{PANES, random_input};
 use super::*;
-use crate::context::Mode;
+use crate::context::{Mode, OwnStep};
 use crate::disclosure::{Disclosure, Quiz};
 use crate::subject::Layers;
 use cluster::prng::Prng;
@@ -236,11 +236,12 @@ fn in_random_runs_with_crashes_the_rows_are_the_real_unstable_storage_and_disk()
             seen.extend(cells(vm.lane(node)).iter().map(|it| (it.row.min(3), it.variant)));
             seen.extend(vm.lane(node).all(Role::Snapshot).map(|it| (it.row.min(3), "snapshot")));
             seen.extend(vm.lane(node).all(Role::Move).map(|it| (0, it.variant)));
-            assert_eq!(oracle.faults(&run, &vm), [""; 0], "seed {seed} at {}", run.position());
+            assert_eq!(oracle.faults(&run, &vm), [""; 0], "seed {seed}: {:?}", run.events());
 
             context.locale = [Locale::EN, Locale::ZH][rng.below(2) as usize];
-            match rng.below(3) {
+            match rng.below(4) {
                 0 => context.subject.focus.clear(),
+                2 => context.lesson.own_step = Some(OwnStep::Shown),
                 1 => (context.lesson.mode, context.lesson.is_open) = (Mode::Card, true),
                 _ => {}
             }

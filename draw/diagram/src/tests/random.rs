@@ -343,14 +343,15 @@ fn play_on_with_long_logs(
         let found = network::faults(run, &context);
         assert!(found.is_empty(), "{found:#?}");
         context.narrated.is_step = true;
-        match rng.below(7) {
+        let has_focus = run.position().is_multiple_of(2);
+        match rng.below(5) {
             0 => context.depth = Depth::Paper,
-            1 => context.subject.diagram = Diagram::Storage,
-            5 => context.subject.focus = context.narrated.nodes.clone(),
-            6 => {
+            1 if !has_focus => context.subject.diagram = Diagram::Storage,
+            1 => {
                 context.subject.diagram = Diagram::Storage;
                 context.subject.focus = context.narrated.nodes.clone();
             }
+            3 if has_focus => context.subject.focus = context.narrated.nodes.clone(),
             2 => {
                 context.selection.expanded = Some(1..=1 + rng.below(run.chronicle().longest_log()))
             }

@@ -138,6 +138,23 @@ fn five_presented_nodes_have_19_px_for_every_text_and_a_count() {
 }
 
 #[test]
+fn one_to_nine_nodes_fill_every_pane_and_do_not_scroll_in_the_app_or_in_an_embed() {
+    for nodes in 1..=9 {
+        let (mut run, mut oracle) = (elected_cluster(nodes), Oracle::default());
+        let leader = leader(&run);
+        propose(&mut run, leader, "x=1");
+        for size in super::random::PANES {
+            let vm = checked(&storage(&run), size);
+            assert_eq!(oracle.faults(&run, &vm), [""; 0]);
+            assert_eq!(vm.all(Role::Box).count() as u64, nodes.min(2));
+            let height = vm.scale.to_hundredths_of_pixel(vm.ruler.height + vm.overlay.height);
+            assert!(f64::from(height) > 97.0 * size.height, "{nodes} in {size:?}: {height}");
+            assert!(!vm.scrolls || ![APP, EMBED, LARGEST].contains(&size), "{nodes} in {size:?}");
+        }
+    }
+}
+
+#[test]
 fn a_focus_makes_exactly_the_other_nodes_thin_even_the_selected_one() {
     let run = figure_7();
     for diagram in [Diagram::Logs, Diagram::Storage] {
