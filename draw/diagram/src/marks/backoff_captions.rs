@@ -65,7 +65,9 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed, captions: &[&Caption]) {
         let Some(text) = site.text_at(canvas, placed, caption, &places) else { continue };
         let at = Point::new(site.x, text.area.centre().y);
         let mut group = group(Role::Caption, caption).text(ink_of(caption.tone), text);
-        let is_at_cell = matches!(caption.anchor, Anchor::Hint(1..) | Anchor::Check(1..));
+        // In an opened lane, a pointer would seem to mean only one of the rows.
+        let is_at_cell = matches!(caption.anchor, Anchor::Hint(1..) | Anchor::Check(1..))
+            && placed.lane.places.is_none();
         let pointer = if at.y < placed.cells_y() { Symbol::PointerDown } else { Symbol::PointerUp };
         if is_at_cell && canvas.has_room_for_sign(pointer.area(at)) {
             group = group.symbol(ink_of(caption.tone), pointer, at);
