@@ -67,8 +67,8 @@ pub(crate) enum State {
     Torn,
 }
 
-/// Returns whether a node's lane is opened into three rows. The Storage diagram opens its nodes, and
-/// a card also opens any node whose `unstable` overrides different entries in `Storage`.
+/// Returns whether a node's lane is opened into three rows. The Storage diagram opens its nodes,
+/// and a card also opens any node whose `unstable` overrides different entries in `Storage`.
 pub(super) fn is_opened(context: &DiagramContext, node: &NodeView) -> bool {
     let is_open_by_itself = || {
         context.is_at_card()

@@ -8,6 +8,7 @@ use super::message_label::MessageLabel;
 use super::progress::caret_names;
 use super::side::Panel;
 use super::style::RoleStyle;
+use cluster::event::LogEvent;
 use cluster::view::NodeView;
 use i18n::{args, keys};
 use raft_core::NodeId;
@@ -25,7 +26,7 @@ pub(crate) struct Thin {
     /// The role, followed by the status and an outdated term, in ever shorter versions.
     pub wordings: Vec<String>,
     /// The leader's `Match` for these nodes, if another lane has a strip to compare it with or
-    /// the headline can be about them.
+    /// the headline can be about them. After a rejection it is their `Next`.
     pub matched: Option<String>,
     /// Whether this step has changed that `Match`.
     pub is_match_lit: bool,
@@ -167,15 +168,25 @@ fn thin_line(context: &DiagramContext, lane: Lane, others: Vec<Lane>, has_strip:
     let is_narrated = is_in_repair || chosen::are_exclusive(context);
     let [match_name, _] = caret_names(context.depth);
     let shows_match = has_strip && context.is_etcd_view() || is_narrated && lane.progress.is_some();
-    let matched = match matched(context, &lane) {
+    let mut matched = match matched(context, &lane) {
         Some(index) if shows_match => Some(format!("{match_name} {index}")),
         _ => None,
     };
-    let match_word = lane.progress.as_ref().and_then(|progress| progress.words[2].as_ref());
-    let is_match_lit = is_narrated && match_word.is_some_and(|it| it.is_lit);
+    let lit_word =
+        |slot: usize| lane.progress.as_ref()?.words[slot].as_ref().filter(|it| it.is_lit);
+    let mut is_match_lit = is_narrated && lit_word(2).is_some();
+    if let Some(next) = lit_word(3).filter(|_| !is_match_lit && has_backed_off(context, &lane)) {
+        (matched, is_match_lit) = (Some(next.text.clone()), true);
+    }
     let thin =
         Thin { name, wordings, matched, is_match_lit, opens: !has_fixed_lanes(context), others };
     Lane { thin: Some(thin), is_tinted: lane.is_tinted && is_in_repair, ..quiet(lane) }
+}
+
+/// Returns whether this step has handled a rejection by a node that is outside the focus.
+fn has_backed_off(context: &DiagramContext, lane: &Lane) -> bool {
+    let is_own = |event: &LogEvent| matches!(event, LogEvent::RejectHandled { follower, .. } if *follower == lane.node);
+    chosen::are_exclusive(context) && context.run.log_events().any(is_own)
 }
 
 /// Removes a lane's strip, backoff, deleted entries, captions and tint.

@@ -133,7 +133,8 @@ impl Builder<'_> {
         self.y += margin;
         let disk = PlaceBox { top, bottom: self.y, name: wal.y, fate: None };
         let x = self.words.gutter + STRIP_PADDING + DISK_NAME_WIDTH;
-        let hard_state = [0, LINE].map(|drop| Point::new(x, wal.y - LINE / 2 - 1 + drop)).to_vec();
+        let first_line = top.midpoint(self.y) - TEXT_LINE / 2;
+        let hard_state = [0, LINE].map(|drop| Point::new(x, first_line + drop)).to_vec();
         self.rows.opened = Some(Opened { tops, memory, disk, wal, hard_state });
     }
 

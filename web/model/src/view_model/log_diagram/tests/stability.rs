@@ -165,12 +165,11 @@ fn faults_beside_headline(store: &Store, vm: &DiagramVm, is_in_repair: bool) -> 
     let mut faults = Vec::from_iter(
         folded.iter().map(|index| format!("“{headline}” names the folded entry {index}")),
     );
-    // A narrow lane can lack the room at the entry for the command that the headline quotes.
-    let command = if vm.arrangement.lane == diagram::LaneForm::Narrow {
-        narrated_command(store)
-    } else {
-        None
-    };
+    // A narrow or an opened lane can lack the room at the entry for the command that the headline
+    // quotes.
+    let is_narrow = vm.arrangement.lane == diagram::LaneForm::Narrow;
+    let command =
+        if is_narrow || vm.drawings().any(is_opened) { narrated_command(store) } else { None };
     let is_excused =
         |fault: &String| command.as_ref().is_some_and(|it| fault.contains(&format!("{it}”")));
     faults.extend(oracle::misplaced_captions(vm).into_iter().filter(|it| !is_excused(it)));
