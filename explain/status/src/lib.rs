@@ -15,7 +15,7 @@ mod rest;
 pub use backoff::BackoffCase;
 pub use cluster::facts::*;
 pub use election::{SplitVote, awaits_own_vote};
-pub use quorum::{Half, VoterCount, majority, voters};
+pub use quorum::{Half, VoterCount, majority, quorum_size, voters};
 
 use cluster::Cluster;
 use cluster::event::Violation;

@@ -44,6 +44,15 @@ pub fn voters(node: &NodeView) -> BTreeSet<NodeId> {
     config.voters.iter().chain(&config.voters_outgoing).copied().collect()
 }
 
+/// Returns how many of `voters` form a quorum under some `rules`.
+pub fn quorum_size(rules: cluster::rule::Rules, voters: &[NodeId]) -> usize {
+    if rules.holds(Rule::Raft(raft_core::Rule::QuorumSize)) {
+        majority(voters.len())
+    } else {
+        (voters.len() / 2).max(1)
+    }
+}
+
 impl Status<'_> {
     pub fn is_rule_enabled(&self, rule: raft_core::Rule) -> bool {
         self.lab.rules().holds(Rule::Raft(rule))
@@ -51,11 +60,7 @@ impl Status<'_> {
 
     /// Returns how many of `voters` form a quorum under the enabled rules.
     pub fn quorum_size(&self, voters: &[NodeId]) -> usize {
-        if self.is_rule_enabled(raft_core::Rule::QuorumSize) {
-            majority(voters.len())
-        } else {
-            (voters.len() / 2).max(1)
-        }
+        quorum_size(self.lab.rules(), voters)
     }
 
     /// Counts the voters among `nodes`, according to the configuration of `observer`.

@@ -49,7 +49,7 @@ pub enum Preparation {
     Lag,
 }
 
-/// The reason why no rejection can be prepared.
+/// The reason why no rejection or split vote can be prepared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Obstacle {
     /// The run is a trace or an etcd test script.
@@ -256,7 +256,7 @@ fn backed_off(event: &Event) -> Option<NodeId> {
     }
 }
 
-fn repair(rehearsal: &mut Rehearsal) {
+pub(crate) fn repair(rehearsal: &mut Rehearsal) {
     for input in repairs(&rehearsal.lab) {
         rehearsal.apply(input);
     }
@@ -297,7 +297,7 @@ fn repairs(lab: &Lab) -> Vec<Input> {
 }
 
 /// Returns whether there is a leader, and all running members follow it and have applied its log.
-fn are_all_in_sync(lab: &Lab) -> bool {
+pub(crate) fn are_all_in_sync(lab: &Lab) -> bool {
     let status = status::Status::of(lab);
     status::leader(&status.nodes).is_some_and(|leader| {
         let mut running = status.members(leader).filter(|node| node.up);

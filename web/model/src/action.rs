@@ -302,6 +302,8 @@ pub enum Command {
     OnSelected(Shortcut),
     /// Makes a follower's log diverge, and plays the rejection and the backoff.
     CauseRejection,
+    /// Lets two nodes time out together, and plays their election until the votes are split.
+    CauseSplitVote,
     /// Sets the number of steady writes per second. 0 stops them.
     Load(u64),
     /// Starts or stops causing random faults. An open fault is still repaired.

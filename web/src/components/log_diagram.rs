@@ -97,14 +97,15 @@ fn rings(timers: &Timers) -> Html {
     canvas("logs__overlay", timers.canvas, content)
 }
 
-/// Handles a key in the list of lanes. The arrow keys select the adjacent node, and Enter toggles
+/// Handles a key in a list of nodes. The arrow keys select the adjacent node, and Enter toggles
 /// the selection of the focused node. Space selects it or, if it is selected, plays as usual.
-fn on_selection_key(event: KeyboardEvent) -> Option<Action> {
-    let focused = event.target()?.dyn_into::<HtmlElement>().ok()?;
+pub(super) fn on_selection_key(event: KeyboardEvent) -> Option<Action> {
+    // The options of the network are SVG elements, which have the same methods.
+    let focused: HtmlElement = event.target()?.unchecked_into();
     let heads =
         focused.closest("[role=listbox]").ok()??.query_selector_all("[role=option]").ok()?;
     let heads: Vec<HtmlElement> =
-        (0..heads.length()).filter_map(|at| heads.get(at)?.dyn_into().ok()).collect();
+        (0..heads.length()).filter_map(|at| Some(heads.get(at)?.unchecked_into())).collect();
     let at = heads.iter().position(|head| *head == focused)?;
     let next = match &*event.key() {
         "ArrowDown" => heads.get(at + 1)?,

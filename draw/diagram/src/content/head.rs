@@ -81,7 +81,7 @@ impl Head {
     }
 }
 
-fn answer(context: &DiagramContext, node: NodeId) -> Option<Status> {
+pub(super) fn answer(context: &DiagramContext, node: NodeId) -> Option<Status> {
     let highlight = context.lesson.highlights.node(node)?;
     let key = match highlight {
         LessonHighlight::Picked => keys::PICTURE_HEAD_PICKED,

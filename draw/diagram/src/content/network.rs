@@ -2,6 +2,7 @@
 pub(crate) mod ballots;
 pub(crate) mod chip;
 pub(crate) mod faults;
+pub(crate) mod head;
 pub(crate) mod movement;
 pub(crate) mod node;
 
@@ -13,6 +14,7 @@ use super::side::Panel;
 use ballots::{Ballot, ballots};
 use causes::evidence::Kind;
 use faults::{Direction, Faults};
+use i18n::keys;
 use movement::Movement;
 use node::Node;
 use raft_core::NodeId;
@@ -34,6 +36,8 @@ pub(crate) struct Network {
     pub count: Option<CountColumn>,
     /// Tells screen readers the count that the logs leave to this drawing, which can be of votes.
     pub description: String,
+    /// The name of the ring around a node, if the drawing has the whole pane.
+    pub timer_label: Option<String>,
     pub editing: NetworkContext,
     pub display_ms: f64,
 }
@@ -69,6 +73,8 @@ impl Network {
             movement,
             description: count.as_ref().map(|it| it.description.clone()).unwrap_or_default(),
             count: count.filter(is_of_responses),
+            timer_label: (context.network.share == NetworkShare::Everything)
+                .then(|| context.text(keys::PICTURE_RING_TIMER)),
             editing: context.network.clone(),
             display_ms: context.run.display_ms,
         }
@@ -76,6 +82,10 @@ impl Network {
 
     pub(crate) fn has_room_for_count(&self) -> bool {
         self.editing.share == NetworkShare::MessagesAndCount
+    }
+
+    pub(crate) fn has_whole_pane(&self) -> bool {
+        self.editing.share == NetworkShare::Everything
     }
 
     /// Returns the links that are drawn only while they have a message.

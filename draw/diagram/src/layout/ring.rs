@@ -1,4 +1,8 @@
 //! The places in the drawing of the network: the nodes on an ellipse, and the ways between them.
+mod heads;
+
+pub(crate) use heads::HEAD_LINE;
+
 use super::geometry::{PaneSize, Point, Rect};
 use super::scale::Scale;
 use super::vector::Vector;
@@ -49,6 +53,8 @@ pub(crate) struct Ring {
     pub radius: i32,
     /// The centres, clockwise from the top.
     pub nodes: Vec<(NodeId, Point)>,
+    /// The box for the head of each node, in the same order. It is empty if they have no heads.
+    pub heads: Vec<Rect>,
 }
 
 /// The straight way of a message, as its progress goes from 0 to 1.
@@ -123,8 +129,7 @@ impl Ring {
         let place = |radius: i32, tag_room: i32| {
             let inset = radius + INSET;
             let centres = places(ids.len(), room.grown(-inset, -inset - tag_room));
-            let distances = centres.windows(2).map(|it| Vector::between(it[0], it[1]).length());
-            (distances.fold(f64::MAX, f64::min), centres)
+            (least_distance(&centres), centres)
         };
         let (radius, centres) = match place(LARGE_RADIUS, TAG_ROOM) {
             (distance, centres) if distance >= LARGE_DISTANCE => (LARGE_RADIUS, centres),
@@ -134,7 +139,11 @@ impl Ring {
                 (radius.clamp(MIN_RADIUS, MAX_SMALL_RADIUS), centres)
             }
         };
-        Ring { area, radius, nodes: ids.iter().copied().zip(centres).collect() }
+        Ring { area, radius, nodes: ids.iter().copied().zip(centres).collect(), heads: Vec::new() }
+    }
+
+    pub(crate) fn has_heads(&self) -> bool {
+        !self.heads.is_empty()
     }
 
     /// Returns the radius of a node with its election timer.
@@ -299,6 +308,12 @@ fn places(count: usize, room: Rect) -> Vec<Point> {
         room.centre().moved(Vector { x: unit.x * radius_x, y: (unit.y - middle_y) * radius_y })
     };
     units.iter().map(place).collect()
+}
+
+/// Returns the least distance between two neighbours.
+fn least_distance(centres: &[Point]) -> f64 {
+    let distances = centres.windows(2).map(|it| Vector::between(it[0], it[1]).length());
+    distances.fold(f64::MAX, f64::min)
 }
 
 /// Returns the places of the nodes on the unit circle. Two nodes are side by side.

@@ -78,6 +78,8 @@ pub enum Role {
     Shade,
     /// A vote or a denial that a candidate has counted.
     Ballot,
+    /// The place for one of the votes that a candidate needs.
+    Slot,
     /// The words that are attached to a node of the network.
     Tag,
     /// The term of a node whose disc has no room for it.
@@ -140,6 +142,7 @@ impl Role {
             Role::LinkLabel => "link-label",
             Role::Shade => "side-shade",
             Role::Ballot => "ballot",
+            Role::Slot => "vote-slot",
             Role::Tag => "node-tag",
             Role::TermBadge => "term-badge",
             Role::Trail => "trail",

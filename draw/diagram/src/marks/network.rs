@@ -5,6 +5,7 @@
 //! settings of all links, in a corner, and the line with the count of acknowledgements.
 mod ballots;
 mod count;
+mod heads;
 mod labels;
 mod links;
 mod nodes;
@@ -19,6 +20,7 @@ use crate::content::network::Network;
 use crate::content::network::movement::Movement;
 use crate::layout::geometry::{PaneSize, Point, Rect};
 use crate::layout::ring::{self, Ring};
+use crate::layout::scale::Scale;
 use std::rc::Rc;
 
 /// How far the shade of a side extends beyond its nodes.
@@ -31,11 +33,25 @@ pub struct NetworkVm {
     /// The centre of each node, clockwise from the top.
     pub centres: Vec<(u64, Point)>,
     pub traffic: TrafficVm,
-    /// The signs and the tags of the nodes, the labels of the links, and the count.
+    /// The signs of the nodes, their tags or heads, the labels of the links, and the count.
     pub labels: Rc<Drawing>,
+    /// The nodes for the keyboard and for screen readers. It is empty if the lanes offer them.
+    pub options: Vec<NodeOptionVm>,
     /// The text for screen readers.
     pub description: String,
     pub timing: AnimationTiming,
+}
+
+/// A node as an option in the list of nodes.
+#[derive(Clone, Debug, PartialEq)]
+pub struct NodeOptionVm {
+    pub node: u64,
+    /// The circle around its disc and its timer.
+    pub centre: Point,
+    pub radius: i32,
+    pub is_selected: bool,
+    /// The text for screen readers.
+    pub summary: String,
 }
 
 /// The layer of the messages and the timers.
@@ -52,11 +68,8 @@ pub(crate) fn draw(
     audience: Audience,
     is_moving: bool,
 ) -> NetworkVm {
-    let scale = ring::scale(size, audience);
-    let area = Rect::new(0, 0, scale.undo(size.width), scale.undo(size.height));
-    let margin = if network.has_room_for_count() { count::HEIGHT } else { 0 };
-    let ids = Vec::from_iter(network.nodes.iter().map(|node| node.id));
-    let ring = Ring::new(&ids, area, margin);
+    let (scale, ring) = place(&network, size, audience);
+    let area = ring.area;
     let drawing =
         |groups| Rc::new(Drawing { width: area.width, height: area.height, scale, groups });
 
@@ -70,9 +83,15 @@ pub(crate) fn draw(
 
     let mut labels = nodes::signs(&network, &ring);
     labels.extend(network.count.as_ref().and_then(|it| count::line(it, &ring)));
-    labels.extend(nodes::tags(&network, &ring, boxes(&labels)));
+    if ring.has_heads() {
+        labels.extend(heads::draw(&network, &ring));
+        labels.extend(heads::timer_label(&network, &ring, &boxes(&labels)));
+    } else {
+        labels.extend(nodes::tags(&network, &ring, boxes(&labels)));
+    }
     labels.extend(labels::of_faults(&network, &ring, boxes(&labels)));
 
+    let options = nodes::options(&network, &ring);
     let stage = Stage::new(&network, ring, boxes(&labels));
     let frame = (!is_moving).then(|| stage.draw(&network.movement, network.display_ms));
     NetworkVm {
@@ -83,12 +102,27 @@ pub(crate) fn draw(
             None => TrafficVm::Moving(Rc::new(stage), Rc::new(network.movement)),
         },
         labels: drawing(labels),
+        options,
         description: network.description,
         timing: AnimationTiming::default(),
     }
 }
 
-/// Returns the boxes of the labels and the signs. Their texts are inside these.
+/// Places the nodes, with room for their heads if they have any and the pane is large enough.
+fn place(network: &Network, size: PaneSize, audience: Audience) -> (Scale, Ring) {
+    let ids = Vec::from_iter(network.nodes.iter().map(|node| node.id));
+    if network.has_whole_pane()
+        && let Some(placed) = Ring::with_heads(&ids, size, audience)
+    {
+        return placed;
+    }
+    let scale = ring::scale(size, audience);
+    let area = Rect::new(0, 0, scale.undo(size.width), scale.undo(size.height));
+    let margin = if network.has_room_for_count() { count::HEIGHT } else { 0 };
+    (scale, Ring::new(&ids, area, margin))
+}
+
+/// Returns the boxes of the labels, the signs and the heads.
 fn boxes(groups: &[Group]) -> Vec<Rect> {
-    groups.iter().filter_map(|it| it.marks.first()).flat_map(|it| it.shape.boxes()).collect()
+    groups.iter().flat_map(|it| &it.marks).flat_map(|it| it.shape.boxes()).collect()
 }

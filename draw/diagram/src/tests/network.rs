@@ -1,4 +1,6 @@
 //! Tests of the drawing of the network.
+mod whole_pane;
+
 use super::*;
 use crate::context::{Audience, NetworkShare};
 use crate::disclosure::{Disclosure, Quiz};
@@ -120,11 +122,14 @@ fn with_random_link_faults_nothing_overlaps_and_every_mark_agrees_with_the_simul
             let mut context = DiagramContext::in_view(&run, Depth::ALL[rng.below(2) as usize]);
             found.extend(faults(&run, &context));
 
-            context.audience = Audience::Room;
-            context.network.share = NetworkShare::MessagesAndCount;
             if rng.below(2) == 0 {
                 context.locale = Locale::ZH;
-            } else {
+            }
+            found.extend(whole_pane::faults(&run, &mut context));
+
+            context.audience = Audience::Room;
+            context.network.share = NetworkShare::MessagesAndCount;
+            if context.locale == Locale::EN {
                 let vm = network(&context, BESIDE_LOGS);
                 found.extend(oracle::network::faults(&run, context.depth, &vm));
             }
@@ -148,8 +153,8 @@ fn with_random_link_faults_nothing_overlaps_and_every_mark_agrees_with_the_simul
             "chip__bars",
             "check__disc",
             "side-shade__area",
-            "ballot__band",
-            "ballot__band is-pre-vote",
+            "ballot__arrow",
+            "ballot__arrow is-pre-vote",
         ];
         for class in rare {
             assert!(runs.iter().any(|(_, classes)| classes.contains(class)), "{class}");
@@ -293,7 +298,7 @@ fn each_candidate_of_a_split_vote_has_its_count_its_votes_and_its_denials() {
     let ballots = |is_granted: bool| {
         let all = vm.ground.all(Role::Ballot);
         Vec::from_iter(
-            all.filter(|it| it.has_class("ballot__band") == is_granted).map(|it| (it.id, it.row)),
+            all.filter(|it| it.has_class("ballot__arrow") == is_granted).map(|it| (it.id, it.row)),
         )
     };
     assert_eq!(ballots(true), [(5, 1), (2, 4)]);

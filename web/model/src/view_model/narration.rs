@@ -210,8 +210,10 @@ fn with_captions(
             vm.next = vec![Segment::Plain(scene.text(keys::LOAD_TRY_FAULT))];
         }
     }
-    // This command changes all logs at once, and the headline is the one text of every surface.
-    if let Some(set_up) = scene.run.rejection_set_up(narrated_position, locale) {
+    // These commands change much at once, and the headline is the one text of every surface.
+    let set_up = scene.run.rejection_set_up(narrated_position, locale);
+    if let Some(set_up) = set_up.or_else(|| scene.run.split_vote_set_up(narrated_position, locale))
+    {
         return vm.headed_by(set_up, description.render(locale, description.headline));
     }
     let is_headed = screen.heads_marks_with_captions() && !holds_back;

@@ -21,7 +21,12 @@ impl Layout<'_> {
     /// Renders the actions on the selected node, Undo and the client.
     pub(super) fn actions(&self) -> Html {
         let store = self.store;
-        let client = vm::toolbar::propose::client(store.scene(), &store.selection, &store.client);
+        let client = vm::toolbar::propose::client(
+            store.scene(),
+            store.screen(),
+            &store.selection,
+            &store.client,
+        );
         html! {
             <>
                 { self.node() }

@@ -6,13 +6,15 @@ mod palette;
 
 use super::gliding_nodes::GlidingNodes;
 use crate::animation::{Animation, Keyframes};
-use crate::components::log_diagram::drawing::svg;
+use crate::components::log_diagram::drawing::{scaled, svg};
 use crate::components::log_diagram::message_layer::flight::GLIDE_MS;
-use crate::components::log_diagram::pointer;
+use crate::components::log_diagram::{on_selection_key, pointer};
 use crate::components::widgets::handlers::filter_map_event;
 use crate::components::widgets::memo::memo;
-use diagram::{Drawing, NetworkVm, Point, Scale, Spot, TrafficVm};
+use crate::components::widgets::px::{px, view_box};
+use diagram::{Drawing, NetworkVm, NodeOptionVm, Point, Scale, Spot, TrafficVm};
 use model::action::{Action, Select};
+use model::i18n::keys;
 use moving::MovingTraffic;
 use palette::Palette;
 use std::cell::RefCell;
@@ -57,14 +59,16 @@ impl Component for NetworkDiagram {
         let onclick = filter_map_event(dispatch, move |event: MouseEvent| {
             on_click(&event, &root.cast()?, &spots.borrow(), scale)
         });
+        let role = if vm.options.is_empty() { "img" } else { "group" };
         html! {
-            <div ref={&self.root} class={classes!("ring", self.glides.then_some("is-gliding"))} data-name="network" role="img" aria-label={vm.description.clone()} {onclick}>
+            <div ref={&self.root} class={classes!("ring", self.glides.then_some("is-gliding"))} data-name="network" {role} aria-label={vm.description.clone()} {onclick}>
                 { memo(Layer(vm.ground.clone()), layer) }
                 { match &vm.traffic {
                     TrafficVm::Still(drawing, _) => memo(Layer(drawing.clone()), layer),
                     TrafficVm::Moving(..) => html! { <MovingTraffic vm={vm.clone()} spots={self.spots.clone()} palette={self.palette.clone()} /> },
                 } }
                 { memo(Layer(vm.labels.clone()), layer) }
+                if !vm.options.is_empty() { { options(ctx.props()) } }
                 <GlidingNodes places={vm.centres.clone()} selector="[data-ring-node='#']" is_animated={vm.timing.is_animated} />
             </div>
         }
@@ -91,11 +95,31 @@ fn layer(Layer(drawing): &Layer) -> Html {
     svg("ring__layer", drawing)
 }
 
+/// Renders the nodes as a list, which the keyboard and screen readers use like the lanes.
+fn options(props: &Props) -> Html {
+    let vm = &props.vm;
+    let tab_stop = vm.options.iter().position(|it| it.is_selected).unwrap_or(0);
+    let option = |(at, option): (usize, &NodeOptionVm)| {
+        let NodeOptionVm { node, centre, radius, is_selected, summary } = option;
+        html! {
+            <circle key={*node} role="option" class="ring__option" cx={px(centre.x)} cy={px(centre.y)} r={px(radius)} tabindex={if at == tab_stop { "0" } else { "-1" }}
+                aria-label={summary.clone()} aria-selected={is_selected.to_string()} data-node={node.to_string()} data-ring-node={node.to_string()} />
+        }
+    };
+    let Drawing { width, height, scale, .. } = *vm.ground;
+    html! {
+        <svg class="ring__layer" width={scaled(width, scale)} height={scaled(height, scale)} viewBox={view_box(width, height)}
+            role="listbox" aria-label={props.text(keys::SPOKEN_NODES)} onkeydown={filter_map_event(&props.dispatch, on_selection_key)}>
+            { for vm.options.iter().enumerate().map(option) }
+        </svg>
+    }
+}
+
 /// A message is found by its place, because a moving one is not an element. It comes before the
 /// link that it is on.
 fn on_click(event: &MouseEvent, root: &Element, spots: &[Spot], scale: Scale) -> Option<Action> {
     let of_element = pointer::action(event);
-    if matches!(of_element, Some(Action::Select(Select::ClickNode(_) | Select::Message(_)))) {
+    if !matches!(of_element, None | Some(Action::Select(Select::ClickLink(..)))) {
         return of_element;
     }
     let corner = root.get_bounding_client_rect();

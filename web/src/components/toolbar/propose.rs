@@ -1,10 +1,11 @@
 //! The proposal field.
 
+use super::node::action_button;
 use super::steady_writes;
-use crate::components::widgets::button::{Button, on_click};
+use crate::components::widgets::button::Button;
 use crate::components::widgets::focus::focus_page;
 use crate::components::widgets::handlers::input_value;
-use model::action::{Action, Client, Command};
+use model::action::{Action, Client};
 use model::i18n::keys;
 use model::view_model::toolbar::propose::ClientVm;
 use yew::prelude::*;
@@ -30,13 +31,10 @@ pub(crate) fn client(props: &Props) -> Html {
             event.prevent_default();
         }
     });
-    let button = Button::new("propose", vm.button.clone(), "P", Client::ProposeDraft);
+    let button = vm.button.clone().map(|it| Button::new("propose", it, "P", Client::ProposeDraft));
     html! {
         <form class="client" aria-label={props.text(keys::CLIENT_LABEL)} {onsubmit}>
-            if vm.can_cause_rejection {
-                <button type="button" class="button" data-name="cause-rejection" title={props.text(keys::REJECTION_CAUSE_HELP)}
-                    onclick={on_click(dispatch, Command::CauseRejection)}>{ props.text(keys::REJECTION_CAUSE) }</button>
-            }
+            if let Some(cause) = &vm.cause { { action_button(cause, dispatch) } }
             if let Some(switches) = &vm.switches {
                 if vm.shows_random_faults { { steady_writes::random_faults(switches, props.locale, dispatch) } }
                 { steady_writes::compact_rates(switches, props.locale, dispatch) }
@@ -46,7 +44,7 @@ pub(crate) fn client(props: &Props) -> Html {
                     aria-label={props.text(keys::CLIENT_VALUE)} title={props.text(keys::CLIENT_HINT)} placeholder={vm.suggestion.clone()}
                     value={vm.draft.clone()} {oninput} {onkeydown} />
             }
-            { button.primary(vm.is_primary).render(dispatch) }
+            if let Some(button) = button { { button.primary(vm.is_primary).render(dispatch) } }
         </form>
     }
 }

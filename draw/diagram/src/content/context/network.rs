@@ -11,6 +11,8 @@ pub enum NetworkShare {
     Messages,
     /// The drawing replaces the gutter and the side panels, and has their count.
     MessagesAndCount,
+    /// The drawing replaces the logs, and has a head beside each node.
+    Everything,
 }
 
 #[derive(Clone, Debug, Default)]

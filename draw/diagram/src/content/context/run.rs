@@ -30,6 +30,7 @@ pub struct RunKind {
     pub window: u64,
     /// The settings with which every link starts.
     pub link_settings: LinkSettings,
+    pub rules: cluster::rule::Rules,
 }
 
 impl RunKind {
@@ -39,6 +40,7 @@ impl RunKind {
             is_trace: lab.recording().is_some(),
             window: lab.config().map_or(0, |config| config.max_inflight_msgs as u64),
             link_settings: lab.config().map_or_else(LinkSettings::default, link_settings),
+            rules: lab.rules(),
         }
     }
 }

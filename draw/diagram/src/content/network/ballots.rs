@@ -15,30 +15,44 @@ pub(crate) struct Ballot {
     pub candidate: NodeId,
     pub is_granted: bool,
     pub is_pre_vote: bool,
+    /// See [`is_rival`].
+    pub is_rival: bool,
     pub hue: Hue,
 }
 
 pub(super) fn ballots(context: &DiagramContext, palette: &Palette) -> Vec<Ballot> {
-    if !context.lesson.disclosure.shows(Layer::Voters) {
-        return Vec::new();
-    }
     let mut ballots = Vec::new();
-    for node in context.run.nodes.iter().filter(|node| node.up) {
-        let responses = match node.role {
-            StateType::Candidate | StateType::PreCandidate => labels::ballots(context.depth, node),
-            StateType::Leader => winning_votes(context, node),
-            StateType::Follower => continue,
-        };
-        let of_others = responses.into_iter().filter(|(voter, _)| *voter != node.id);
+    for node in &context.run.nodes {
+        let of_others = responses(context, node).into_iter().filter(|(voter, _)| *voter != node.id);
         ballots.extend(of_others.map(|(voter, is_granted)| Ballot {
             voter,
             candidate: node.id,
             is_granted,
             is_pre_vote: node.role == StateType::PreCandidate,
+            is_rival: is_rival(context, node),
             hue: palette.hue(node.term),
         }));
     }
     ballots
+}
+
+/// Returns the voters that the picture shows for a node, and whether each has granted its vote.
+pub(super) fn responses(context: &DiagramContext, node: &NodeView) -> Vec<(NodeId, bool)> {
+    match node.role {
+        _ if !node.up || !context.lesson.disclosure.shows(Layer::Voters) => Vec::new(),
+        StateType::Candidate | StateType::PreCandidate => labels::ballots(context.depth, node),
+        StateType::Leader => winning_votes(context, node),
+        StateType::Follower => Vec::new(),
+    }
+}
+
+/// Returns true for every second candidate. Its votes need another look, because the candidates of
+/// one term have the same colour.
+pub(super) fn is_rival(context: &DiagramContext, node: &NodeView) -> bool {
+    let campaigns =
+        |it: &&NodeView| it.up && matches!(it.role, StateType::Candidate | StateType::PreCandidate);
+    let place = context.run.nodes.iter().filter(campaigns).position(|it| it.id == node.id);
+    place.is_some_and(|place| place % 2 == 1)
 }
 
 /// Returns the votes that have elected a leader, if the picture is about that moment. The leader

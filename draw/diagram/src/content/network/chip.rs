@@ -67,7 +67,7 @@ impl ChipWriter<'_> {
             T::MsgAppResp => return self.acknowledgement(message),
             T::MsgVote => (None, keys::CHIP_VOTE_REQUEST),
             T::MsgPreVote => (None, keys::CHIP_PRE_VOTE_REQUEST),
-            T::MsgVoteResp if message.reject => (verdict, keys::CHIP_NO),
+            T::MsgVoteResp if message.reject => (verdict, keys::PICTURE_FLIGHT_DENIED),
             T::MsgVoteResp => (verdict, keys::CHIP_VOTE),
             T::MsgPreVoteResp => (verdict, keys::CHIP_PRE_VOTE),
             T::MsgHeartbeat => (None, keys::CHIP_HEARTBEAT),

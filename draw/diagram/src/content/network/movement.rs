@@ -130,6 +130,10 @@ impl Flight {
         }
     }
 
+    pub(crate) fn is_lost(&self) -> bool {
+        matches!(self.state, MessageState::Lost(_))
+    }
+
     /// Returns how far the message has come at a virtual time, from 0 to 1.
     pub(crate) fn progress(&self, at_ms: f64) -> f64 {
         self.schedule.map_or(self.progress, |it| it.progress(at_ms))

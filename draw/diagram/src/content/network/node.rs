@@ -1,5 +1,6 @@
-//! What the drawing says of one node: its name, its term and its tag.
-use crate::content::context::DiagramContext;
+//! What the drawing says of one node: its name, its term, and its tag or its head.
+use super::head::Head;
+use crate::content::context::{DiagramContext, NetworkShare};
 use crate::content::labels;
 use crate::content::palette::Palette;
 use crate::content::style::{Hue, RoleStyle};
@@ -9,12 +10,13 @@ use raft_core::{NodeId, StateType, Term};
 
 pub(crate) struct Node {
     pub id: NodeId,
-    pub name: String,
     pub term: Term,
     /// The line under the name: the term, or that the node is down.
     pub state: String,
     /// The alternatives for the lines of the tag, longest first. Most nodes have none.
     pub tags: Vec<Vec<String>>,
+    /// It replaces the tag if the drawing has the whole pane, and that is large enough.
+    pub head: Option<Head>,
     pub style: RoleStyle,
     pub hue: Hue,
     pub is_selected: bool,
@@ -27,16 +29,18 @@ impl Node {
         let role = context.text(context.run.role_key(node));
         let args = args![node = node.id, role, term = node.term];
         let state = if node.up { keys::PICTURE_HEAD_TERM } else { keys::FOLD_DOWN };
+        let title = context.fill(keys::PICTURE_RING_NODE, args);
+        let has_head = context.network.share == NetworkShare::Everything;
         Node {
             id: node.id,
-            name: labels::node(node.id),
             term: node.term,
             state: context.fill(state, args),
             tags: if node.up { tags(context, node) } else { Vec::new() },
+            head: has_head.then(|| Head::new(context, node, &title)),
             style: RoleStyle::of_node(context, node),
             hue: palette.hue(node.term),
             is_selected: context.selection.node == Some(node.id),
-            title: context.fill(keys::PICTURE_RING_NODE, args),
+            title,
         }
     }
 }
@@ -79,7 +83,7 @@ fn counts(context: &DiagramContext, node: &NodeView) -> Vec<Vec<String>> {
     counts
 }
 
-fn fault(context: &DiagramContext, node: &NodeView) -> Option<Key> {
+pub(super) fn fault(context: &DiagramContext, node: &NodeView) -> Option<Key> {
     if node.paused {
         Some(keys::FOLD_PAUSED)
     } else if node.host.disk_stalled {

@@ -1,6 +1,7 @@
 //! The nodes, with the signs and the tags that are attached to them.
 use super::labels::{block, with_block};
-use super::stage;
+use super::{NodeOptionVm, stage};
+use crate::content::labels;
 use crate::content::network::Network;
 use crate::content::network::node::Node;
 use crate::content::style::RoleStyle;
@@ -28,15 +29,54 @@ const MAX_STATE_WIDTH: i32 = 2 * LARGE_RADIUS - 6;
 const TAG_PADDING: i32 = 3;
 
 pub(super) fn discs(network: &Network, ring: &Ring) -> Vec<Group> {
-    placed(network, ring).map(|(node, centre)| draw_node(network, node, centre, ring)).collect()
+    let discs = placed(network, ring).map(|(node, centre)| draw_node(network, node, centre, ring));
+    let term = placed(network, ring).find_map(|(node, centre)| term_target(node, centre, ring));
+    discs.chain(term).collect()
+}
+
+pub(super) fn options(network: &Network, ring: &Ring) -> Vec<NodeOptionVm> {
+    let option = |(node, centre): (&Node, Point)| {
+        Some(NodeOptionVm {
+            node: node.id,
+            centre,
+            radius: ring.reach() + SELECTION_WIDTH,
+            is_selected: node.is_selected,
+            summary: node.head.as_ref()?.summary.clone(),
+        })
+    };
+    placed(network, ring).filter_map(option).collect()
 }
 
 fn placed<'a>(network: &'a Network, ring: &'a Ring) -> impl Iterator<Item = (&'a Node, Point)> {
     network.nodes.iter().zip(ring.nodes.iter().map(|(_, centre)| *centre))
 }
 
-fn has_state_inside(node: &Node, ring: &Ring) -> bool {
-    ring.radius == LARGE_RADIUS && Font::PLAIN.width(&node.state) <= MAX_STATE_WIDTH
+/// Returns the second line of a node's disc, if it has room for one. Beside a head, which leaves no
+/// room for a badge, a long term is only its number.
+fn state_inside(node: &Node, ring: &Ring) -> Option<String> {
+    let fits = |words: &String| Font::PLAIN.width(words) <= MAX_STATE_WIDTH;
+    let number = ring.has_heads().then(|| node.term.to_string());
+    let mut wordings = [node.state.clone()].into_iter().chain(number);
+    wordings.find(fits).filter(|_| ring.radius == LARGE_RADIUS)
+}
+
+/// Returns the area in which a click asks why a node has its term. Only the selected node has one,
+/// because the first click on a disc is meant to select it.
+fn term_target(node: &Node, centre: Point, ring: &Ring) -> Option<Group> {
+    let term =
+        &node.head.as_ref().filter(|_| node.is_selected && node.style != RoleStyle::Down)?.term;
+    let half_width = Font::PLAIN.width(&state_inside(node, ring)?) / 2;
+    let ends =
+        [-half_width, half_width].map(|dx| Point::new(centre.x + dx, centre.y + LINE_OFFSETS.1));
+    let group = Group::new(Role::Value, node.id).title(&term.definition);
+    Some(group.watching(Some(term.watch?)).line("term-target", ends.to_vec()))
+}
+
+/// Returns a node's name around a point. As in a lane, a name that does not fit loses its `n`, and
+/// is then left out.
+pub(super) fn name_within(node: u64, font: Font, centre: Point, width: i32) -> Option<Text> {
+    let names = [labels::node(node), node.to_string()];
+    names.into_iter().map(|it| Text::centred(it, font, centre)).find(|it| it.area.width <= width)
 }
 
 fn draw_node(network: &Network, node: &Node, centre: Point, ring: &Ring) -> Group {
@@ -51,17 +91,15 @@ fn draw_node(network: &Network, node: &Node, centre: Point, ring: &Ring) -> Grou
         group = group.circle("badge__ring", centre, stage::timer_radius(ring));
     }
     group.marks.extend(disc(node.style, node.hue, centre, ring.radius, false).marks);
-    if has_state_inside(node, ring) {
+    if let Some(state) = state_inside(node, ring) {
         let [above, below] =
             [-LINE_OFFSETS.0, LINE_OFFSETS.1].map(|dy| Point::new(centre.x, centre.y + dy));
         return group
-            .text("badge__label", Text::centred(&node.name, LARGE_NAME, above))
-            .text("badge__state", Text::centred(&node.state, Font::PLAIN, below));
+            .text("badge__label", Text::centred(labels::node(node.id), LARGE_NAME, above))
+            .text("badge__state", Text::centred(state, Font::PLAIN, below));
     }
-    // As in a lane, a name that does not fit loses its `n`, and is then left out.
     let font = if ring.radius >= MIN_RADIUS_OF_LARGE_NAME { LARGE_NAME } else { Font::BOLD };
-    let names = [&node.name[..], &node.name[1..]].map(|name| Text::centred(name, font, centre));
-    match names.into_iter().find(|it| it.area.width <= 2 * ring.radius - 4) {
+    match name_within(node.id, font, centre, 2 * ring.radius - 4) {
         Some(name) => group.text("badge__label", name),
         None => group,
     }
@@ -75,7 +113,7 @@ pub(super) fn signs(network: &Network, ring: &Ring) -> Vec<Group> {
     for (node, centre) in placed(network, ring) {
         let [first, second] = sign_places(ring, centre);
         let is_down = node.style == RoleStyle::Down;
-        let has_badge = !has_state_inside(node, ring) && !is_down;
+        let has_badge = state_inside(node, ring).is_none() && !is_down;
         if has_badge {
             groups.push(term_badge(node, first, centre, ring));
         }
@@ -127,7 +165,7 @@ pub(super) fn tags(network: &Network, ring: &Ring, mut taken: Vec<Rect>) -> Vec<
     let mut groups = Vec::new();
     for (node, centre) in nodes {
         let down = [vec![node.state.clone()]];
-        let says_down = node.style == RoleStyle::Down && !has_state_inside(node, ring);
+        let says_down = node.style == RoleStyle::Down && state_inside(node, ring).is_none();
         let tags = if says_down { &down[..] } else { &node.tags };
         let place = |lines: &Vec<String>| {
             let size = block(lines, centre).grown(TAG_PADDING, 0);

@@ -27,6 +27,8 @@ const HALO: i32 = 3;
 const DOT_RADII: (i32, i32) = (3, 5);
 /// A click this close to a dot's centre selects its message.
 const DOT_REACH: i32 = 8;
+/// The chip of a lost message can be this far from its cross.
+const LOSS_REACH: i32 = 36;
 
 /// Everything about the drawing that the messages have to know.
 #[derive(Clone, Debug, PartialEq)]
@@ -99,12 +101,15 @@ impl Stage {
         for flight in flights {
             let Some(link) = self.ring.link((flight.from, flight.to)) else { continue };
             let is_narrated = Some(flight.id) == self.narrated;
-            let is_lost = matches!(flight.state, MessageState::Lost(_));
-            let (cut, is_on_band) = (self.way_to_cut(flight), self.is_counted_vote(flight));
-            let is_minor = flight.chip.is_routine || is_lost || cut.is_some();
+            let (cut, is_on_arrow) = (self.way_to_cut(flight), self.is_counted_vote(flight));
+            let is_minor = if flight.is_lost() {
+                !self.is_named_loss(flight, movement)
+            } else {
+                flight.chip.is_routine || cut.is_some()
+            };
             let half = (is_narrated || !is_minor).then(|| half_size(&flight.chip, is_narrated));
             let only = |way| ChipWays { chip: way, dot: way };
-            let ways = if is_on_band {
+            let ways = if is_on_arrow {
                 only(Way { start: link.point(0.5), end: link.point(0.5) })
             } else {
                 cut.map(only)
@@ -124,7 +129,7 @@ impl Stage {
             }
             if let Some(area) = place {
                 taken.extend([area, arrowhead_box(area, link)]);
-                if !is_on_band {
+                if !is_on_arrow {
                     trails.push(self.trail(flight, link, area, is_narrated));
                 }
                 chips.push(chip(flight, area, is_narrated));
@@ -144,7 +149,14 @@ impl Stage {
         (flight.state != MessageState::Delivered).then_some(*way)
     }
 
-    /// Returns whether a message is a vote that has just become a band.
+    /// Returns whether a lost message says so in words. In a large drawing, one on each link does.
+    fn is_named_loss(&self, flight: &Flight, movement: &Movement) -> bool {
+        let is_alike = |it: &&Flight| it.is_lost() && (it.from, it.to) == (flight.from, flight.to);
+        self.ring.has_heads()
+            && movement.flights.iter().find(is_alike).is_some_and(|it| it.id == flight.id)
+    }
+
+    /// Returns whether a message is a vote that has just become an arrow.
     fn is_counted_vote(&self, flight: &Flight) -> bool {
         flight.state == MessageState::Delivered
             && flight.chip.signs == [Sign::Yes]
@@ -165,8 +177,8 @@ impl Stage {
         (rank, flight.id)
     }
 
-    /// Returns the box of a chip, if there is room for it. Only the narrated chip leaves its way to
-    /// find room.
+    /// Returns the box of a chip, if there is room for it. Only the narrated chip and that of a
+    /// lost message leave their way to find room.
     fn place_chip(&self, flight: &Flight, wanted: Rect, link: Way, taken: &[Rect]) -> Option<Rect> {
         let is_free = |area: Rect| self.ring.is_free(area, taken);
         let has_arrow = |area: Rect| {
@@ -175,7 +187,8 @@ impl Stage {
             is_clear && self.ring.is_free(Rect::around(arrowhead.centre(), 0, 0), &[])
         };
         let fits = |area: Rect| is_free(area) && has_arrow(area);
-        if Some(flight.id) != self.narrated {
+        let is_narrated = Some(flight.id) == self.narrated;
+        if !is_narrated && !flight.is_lost() {
             return fits(wanted).then_some(wanted);
         }
         let is_off_border = |area: Rect| {
@@ -189,6 +202,9 @@ impl Stage {
             let trail = Way { start: link.start, end: area.centre() };
             is_off_border(area) && self.border.iter().all(|leg| trail.crossing(*leg).is_none())
         };
+        if !is_narrated {
+            return nearest(wanted, LOSS_REACH, |area| is_free(area) && is_on_own_side(area));
+        }
         let limit = self.ring.area.width;
         nearest(wanted, limit, |area| fits(area) && is_on_own_side(area))
             .or_else(|| nearest(wanted, limit, |area| is_free(area) && is_on_own_side(area)))
@@ -202,7 +218,7 @@ impl Stage {
             link.start.moved(Vector::towards(link.start, centre).times(self.ring.reach().into()));
         let class = if is_narrated { "trail__line is-narrated" } else { "trail__line" };
         let group = new_group(Role::Trail, flight);
-        if matches!(flight.state, MessageState::Lost(_)) {
+        if flight.is_lost() {
             return group.line(class, vec![start, centre]);
         }
         let (at, degrees) =

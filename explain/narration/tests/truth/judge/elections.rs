@@ -130,6 +130,18 @@ pub(super) const CHECKS: Checks = &[
         let first = j.ids("nodes").first().and_then(|id| j.oracle.node(*id));
         j.split_votes().is_some() && first.is_some_and(|it| j.describes_quorum(&it.config))
     }),
+    (&[TOLD_SPLIT_VOTE, TOLD_SPLIT_VOTE_EVEN], |j| {
+        // Each candidate has drawn its timeout from a range of several values.
+        j.oracle.lab.config().is_none_or(|config| {
+            let range = config.election_tick..2 * config.election_tick;
+            let has_drawn = |id: &NodeId| {
+                j.oracle
+                    .node(*id)
+                    .is_some_and(|it| range.contains(&it.timers.randomized_election_timeout))
+            };
+            config.election_tick > 1 && j.ids("nodes").iter().all(has_drawn)
+        })
+    }),
     (&[TOLD_SPLIT_VOTE_EVEN], |j| {
         j.ids("nodes") == [j.id("a"), j.id("b")]
             && j.split_votes() == Some(vec![j.number("have"); 2])

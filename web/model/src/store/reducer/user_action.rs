@@ -10,8 +10,10 @@ impl Store {
     /// changes the cluster, playback then shows its consequences.
     pub fn reduce_from_user(&mut self, action: Action) -> Vec<Effect> {
         match action {
-            // These two commands start playback themselves.
-            Action::Command(Command::CauseRejection | Command::Start(_)) => self.apply(action),
+            // These commands start playback themselves.
+            Action::Command(
+                Command::CauseRejection | Command::CauseSplitVote | Command::Start(_),
+            ) => self.apply(action),
             Action::Command(_) | Action::Client(_) => self.act_and_play(action),
             _ => self.apply(action),
         }

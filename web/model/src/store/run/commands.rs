@@ -2,6 +2,7 @@
 //! into notices.
 mod rehearsed;
 mod rejection;
+mod split_vote;
 mod start;
 mod stopped_clock;
 use super::RunState;
@@ -11,6 +12,7 @@ use crate::i18n::{Key, args, keys};
 use crate::store::base::notice::{Args, NoticeText, Offer};
 pub(in crate::store) use rejection::CausedRejection;
 use sorting::SortWithKey;
+pub(in crate::store) use split_vote::CausedSplitVote;
 
 use super::undo::Cursor;
 use crate::action::{Command, Run, Shortcut};
@@ -46,10 +48,8 @@ impl Commands<'_> {
             Command::Load(rate) => self.set_load(rate),
             Command::ToggleRandomFaults => self.player.toggle_random_faults(),
             Command::StopTimers(stops) => self.player.stop_timers(stops),
-            Command::CauseRejection if self.player.run.is_under_load() => {
-                self.decline(keys::LOAD_STOP_FIRST, Vec::new())
-            }
             Command::CauseRejection => self.cause_rejection(),
+            Command::CauseSplitVote => self.cause_split_vote(),
             Command::Start(action) => self.play_start_action(action),
         }
     }

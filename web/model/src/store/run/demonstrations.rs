@@ -1,7 +1,7 @@
-//! What the start page's actions and *Cause a rejection* have done to a run. The narration tells
-//! it, but the inputs alone do not show it.
+//! What the start page's actions, *Cause a rejection* and *Cause a split vote* have done to a run.
+//! The narration tells it, but the inputs alone do not show it.
 
-use super::commands::CausedRejection;
+use super::commands::{CausedRejection, CausedSplitVote};
 use crate::action::StartAction;
 use crate::store::base::lines::{LineWriter, Lines};
 use crate::store::run::undo::placed::PlacedInputs;
@@ -12,6 +12,8 @@ pub struct Demonstrations {
     pub(super) start_action: Option<PlayedStartAction>,
     /// The result of the last *Cause a rejection* command.
     pub(super) caused_rejection: Option<CausedRejection>,
+    /// The result of the last *Cause a split vote* command.
+    pub(super) caused_split_vote: Option<CausedSplitVote>,
     /// The writes that *Cause a rejection* has made.
     pub(super) prepared_writes: PlacedInputs,
 }
@@ -27,7 +29,7 @@ pub(super) struct PlayedStartAction {
 impl Demonstrations {
     /// Ends the demonstration that is being shown, because the run has changed.
     pub(crate) fn end(&mut self) {
-        (self.start_action, self.caused_rejection) = (None, None);
+        (self.start_action, self.caused_rejection, self.caused_split_vote) = (None, None, None);
     }
 
     pub(in crate::store) fn write(&self, lines: &mut LineWriter) {
@@ -36,6 +38,9 @@ impl Demonstrations {
             lines.numbers("demonstration-steps", &[start as u64, end as u64]);
         }
         if let Some(caused) = &self.caused_rejection {
+            caused.write(lines);
+        }
+        if let Some(caused) = &self.caused_split_vote {
             caused.write(lines);
         }
         self.prepared_writes.write("prepared", lines);
@@ -54,6 +59,7 @@ impl Demonstrations {
         Demonstrations {
             start_action,
             caused_rejection: CausedRejection::read(lines),
+            caused_split_vote: CausedSplitVote::read(lines),
             prepared_writes: PlacedInputs::read("prepared", lines),
         }
     }

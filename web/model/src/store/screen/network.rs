@@ -87,7 +87,8 @@ impl Screen<'_> {
 
     pub(crate) fn network_share(&self) -> NetworkShare {
         match self.network_place() {
-            Some(NetworkPlace::Main | NetworkPlace::BesideLogs) => NetworkShare::MessagesAndCount,
+            Some(NetworkPlace::Main) => NetworkShare::Everything,
+            Some(NetworkPlace::BesideLogs) => NetworkShare::MessagesAndCount,
             // A small page has its tabs below the fold.
             Some(NetworkPlace::Tab) if !self.offers.page.has_side_in_view => NetworkShare::Nothing,
             // A card's author has chosen the messages in its gutter.

@@ -2,6 +2,7 @@
 mod actions;
 mod buttons;
 
+use super::contents::Contents;
 use crate::store::run::client::ClientState;
 use crate::store::run::selection::Selection;
 use crate::store::screen::Screen;
@@ -9,7 +10,7 @@ use crate::store::study::lesson::Tool;
 use crate::view_model::Scene;
 pub use actions::ActionVm;
 
-use crate::action::{Command, Panel, Scope, View};
+use crate::action::{Panel, Scope, View};
 use crate::i18n::{Locale, args, keys};
 use crate::view_model::labels;
 use crate::view_model::menu::settings::{self, SettingRowVm};
@@ -122,7 +123,7 @@ fn split_common_actions(
     view: &NodeView,
 ) -> (Vec<ActionVm>, Vec<ActionVm>) {
     let mut actions = actions::primary(scene, screen, view);
-    let room = screen.offers.actions.node_action_count;
+    let room = Contents::of(screen).node_action_count;
     let overflow = actions.split_off(room.min(actions.len()));
     (actions, overflow)
 }
@@ -149,14 +150,9 @@ pub fn node_panel(
     }
     let view = selection.node.and_then(|id| scene.run.node(id))?;
     let (_, mut machine) = split_common_actions(scene, screen, &view);
-    if screen.offers.actions.is_rejection_under_more {
-        machine.extend(screen.offers.actions.can_cause_rejection.then(|| ActionVm {
-            name: "cause-rejection-in-panel",
-            label: scene.text(keys::REJECTION_CAUSE),
-            title: Some(scene.text(keys::REJECTION_CAUSE_HELP)),
-            shortcut: "",
-            action: Command::CauseRejection.into(),
-        }));
+    let contents = Contents::of(screen);
+    if contents.is_cause_under_more && screen.offers.actions.can_cause_rejection {
+        machine.push(contents.cause(scene));
     }
     machine.extend(actions::secondary(scene, client, &view));
     machine.extend(actions::explain(scene, screen, view.id));

@@ -1,9 +1,12 @@
 //! The proposal field, and the buttons beside it.
+use super::contents::Contents;
+use super::node::ActionVm;
 use super::steady_writes::{self, SwitchesVm};
 use crate::action::{Action, Client};
 use crate::i18n::{args, keys};
 use crate::store::run::client::{ClientState, RequestEdit};
 use crate::store::run::selection::Selection;
+use crate::store::screen::Screen;
 use crate::view_model::Scene;
 use crate::view_model::labels;
 use crate::view_model::labels::Choice;
@@ -15,8 +18,8 @@ pub struct ClientVm {
     pub draft: String,
     /// The value that is proposed if the draft is empty.
     pub suggestion: String,
-    /// The label of the button.
-    pub button: String,
+    /// The label of the button, or `None` if the toolbar has no room for it.
+    pub button: Option<String>,
     /// Whether the button is the primary one of its screen.
     pub is_primary: bool,
     /// Whether the text field is shown. A presentation and an embed have none, and propose the
@@ -24,8 +27,8 @@ pub struct ClientVm {
     pub has_field: bool,
     /// Whether the user can propose. False for an etcd test script, a trace or a read-only embed.
     pub accepts_input: bool,
-    /// Whether to show the button *Cause a rejection*.
-    pub can_cause_rejection: bool,
+    /// The button *Cause a rejection* or *Cause a split vote*.
+    pub cause: Option<ActionVm>,
     pub switches: Option<SwitchesVm>,
     pub shows_random_faults: bool,
 }
@@ -39,21 +42,30 @@ pub fn propose_label(scene: Scene, selection: &Selection) -> String {
 }
 
 /// Builds the proposal field.
-pub fn client(scene: Scene, selection: &Selection, client: &ClientState) -> ClientVm {
-    let actions = scene.offers.actions;
+pub fn client(
+    scene: Scene,
+    screen: Screen,
+    selection: &Selection,
+    client: &ClientState,
+) -> ClientVm {
+    let (actions, contents) = (scene.offers.actions, Contents::of(screen));
+    let has_cause = actions.is_rejection_in_toolbar && !contents.is_cause_under_more;
+    let has_load = actions.is_load_in_toolbar && contents.has_writes;
     ClientVm {
         draft: client.draft.clone(),
         suggestion: scene.run.suggested_proposal(),
-        button: if actions.names_proposal_target {
-            propose_label(scene, selection)
-        } else {
-            scene.text(keys::CLIENT_PROPOSE)
-        },
+        button: contents.has_writes.then(|| {
+            if actions.names_proposal_target {
+                propose_label(scene, selection)
+            } else {
+                scene.text(keys::CLIENT_PROPOSE)
+            }
+        }),
         is_primary: actions.is_proposal_primary,
-        has_field: actions.has_proposal_field,
+        has_field: actions.has_proposal_field && contents.has_writes,
         accepts_input: scene.accepts_input,
-        can_cause_rejection: actions.is_rejection_in_toolbar,
-        switches: if actions.is_load_in_toolbar { steady_writes::switches(scene) } else { None },
+        cause: has_cause.then(|| contents.cause(scene)),
+        switches: if has_load { steady_writes::switches(scene) } else { None },
         shows_random_faults: actions.has_faults_in_toolbar,
     }
 }

@@ -3,17 +3,14 @@ mod caused;
 #[cfg(test)]
 mod tests;
 
-use super::{Commands, rejection_notice};
+use super::Commands;
 use crate::i18n::{Locale, keys};
 use crate::store::run::RunState;
 use crate::store::run::playback::Focus;
-use crate::store::run::undo::action_name::ActionName;
 use caused::SetUp;
-use cluster::input::{Input, InputError, NodeInput};
+use cluster::input::{Input, NodeInput};
 use narration::StepReports;
 use raft_core::ProgressState;
-use timeline::INPUT_LIMIT;
-use what_if::rehearsal::MAX_WAIT_STEPS;
 use what_if::rejection::{self as plan, Obstacle, Preparation};
 
 pub(in crate::store) use caused::CausedRejection;
@@ -72,11 +69,8 @@ impl Commands<'_> {
     /// Prepares diverged logs as one undoable command, and plays until they match again. If that is
     /// not possible, only shows a notice with the reason.
     pub(super) fn cause_rejection(&mut self) {
-        if self.player.offers.actions.is_readonly {
-            return self.decline(keys::REFUSAL_READONLY, Vec::new());
-        }
-        if let Some(position) = self.player.step_target() {
-            self.player.seek(position);
+        if !self.begin_demonstration() {
+            return;
         }
         let plan = match plan::plan(self.player.run.lab()) {
             Ok(plan) => plan,
@@ -89,22 +83,14 @@ impl Commands<'_> {
                 return self.decline(key, Vec::new());
             }
         };
-        if self.player.run.position() + plan.inputs.len() + MAX_WAIT_STEPS > INPUT_LIMIT {
-            let error = InputError::RunIsFull { limit: INPUT_LIMIT };
-            return self.player.notices.show(rejection_notice(&error));
+        if !self.has_room_for(&plan.inputs) {
+            return;
         }
-        let (before, branches) =
-            (self.player.run.cursor(), self.player.run.timeline.branches().len());
         let leadership = |run: &RunState| plan::leader(run.lab()).map(|node| (node.id, node.term));
         let (had_faults, old_leadership) =
             (plan::has_faults(self.player.run.lab()), leadership(self.player.run));
         self.player.run.note_prepared_writes(&plan.inputs);
-        self.player.push_rehearsed(&plan.inputs);
-        self.player.after_input(before, branches);
-        self.player.run.undo_stack.name_last(ActionName::new(keys::ACTION_REJECTION));
-        self.player.notices.expire();
-        *self.player.panel = None;
-        self.selection.message = None;
+        self.apply_set_up(&plan.inputs, keys::ACTION_REJECTION);
         if !self.selection.is_users_own() {
             self.selection.select_leader(self.player.run);
         }

@@ -35,6 +35,7 @@ const NOUNS: &[(&str, Key)] = &[
     ("duplication", keys::ACTION_DUPLICATION),
     ("delay", keys::ACTION_DELAY),
     ("rejection", keys::ACTION_REJECTION),
+    ("split-vote", keys::ACTION_SPLIT_VOTE),
     ("demonstration", keys::ACTION_DEMONSTRATION),
     ("branch", keys::ACTION_BRANCH),
     ("switch", keys::ACTION_SWITCH),

@@ -5,6 +5,7 @@ use crate::i18n::{args, keys};
 use crate::store::run::client::ClientState;
 use crate::store::run::selection::Selection;
 use crate::store::screen::Screen;
+use crate::view_model::toolbar::contents::Contents;
 use crate::view_model::{Scene, labels};
 use causes::why::{Variable, Watch};
 use cluster::input::{Input, NodeInput};
@@ -79,18 +80,22 @@ pub(super) fn primary(scene: Scene, screen: Screen, view: &NodeView) -> Vec<Acti
         Some(config) if config.torn_tail => builder.input(&buttons::CRASH_TORN, NodeInput::Crash),
         _ => builder.input(&buttons::CRASH, NodeInput::Crash),
     }];
-    if scene.lab().nodes().len() > 1 {
-        let button = if view.isolated { &buttons::RECONNECT } else { &buttons::ISOLATE };
-        actions.push(builder.action(button, Command::OnSelected(Shortcut::Isolate).into()));
-        if screen.offers.actions.has_panels {
-            actions.push(builder.action(&buttons::PARTITION, View::Open(Panel::Network).into()));
-        }
-    }
+    let (has_peers, has_panels) = (scene.lab().nodes().len() > 1, screen.offers.actions.has_panels);
+    let button = if view.isolated { &buttons::RECONNECT } else { &buttons::ISOLATE };
+    let isolate =
+        has_peers.then(|| builder.action(button, Command::OnSelected(Shortcut::Isolate).into()));
+    let partition = (has_peers && has_panels)
+        .then(|| builder.action(&buttons::PARTITION, View::Open(Panel::Network).into()));
     // *Resume* is normally in the *More* panel. Without panels, the node could not be resumed.
-    if view.paused && !screen.offers.actions.has_panels {
-        actions.push(builder.input(&buttons::RESUME, NodeInput::Resume));
-    }
-    actions.push(builder.input(&buttons::TIME_OUT, NodeInput::Campaign));
+    let resume =
+        (view.paused && !has_panels).then(|| builder.input(&buttons::RESUME, NodeInput::Resume));
+    let time_out = Some(builder.input(&buttons::TIME_OUT, NodeInput::Campaign));
+    let others = if Contents::of(screen).is_about_elections {
+        [time_out, partition, resume, isolate]
+    } else {
+        [isolate, partition, resume, time_out]
+    };
+    actions.extend(others.into_iter().flatten());
     actions
 }
 
