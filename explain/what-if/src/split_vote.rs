@@ -1,19 +1,19 @@
 //! Finds ordinary inputs after which two candidates have equal votes, and neither can win.
 //!
-//! That takes an even number of running voters. Two of them time out together, and each one's
-//! requests to the other's half of the voters are delayed. Every attempt is rehearsed, because a
-//! heartbeat, a timeout or a shorter log can change the result.
+//! That takes an even number of running voters. Two of them time out together, and a request is
+//! delayed if it would reach the other candidate's half of the voters first. Every attempt is
+//! rehearsed, because a heartbeat, a timeout or a shorter log can change the result.
 
-use crate::rehearsal::{MAX_WAIT_STEPS, Rehearsal};
+use crate::rehearsal::Rehearsal;
 use crate::rejection::{Obstacle, are_all_in_sync, has_faults, repair};
-use cluster::event::{Event, NetworkEvent};
 use cluster::input::{Input, MessageInput, NodeInput};
+use cluster::view::MessageView;
 use raft_core::{MessageType, NodeId, StateType};
 use status::Status;
 use timeline::lab::Lab;
 
-/// The number of times at which the two timeouts are tried, and how many of those are in one tick.
-const TIMINGS: (usize, u64) = (12, 3);
+/// The number of attempts among which the clearest split is chosen.
+const ATTEMPTS: usize = 24;
 
 /// The inputs that prepare a split vote.
 pub struct Plan {
@@ -21,6 +21,8 @@ pub struct Plan {
     pub set_up: SetUp,
     /// The number of steps from the end of `inputs` until both candidates have their votes.
     pub steps_to_split: usize,
+    /// The number of vote requests and denials that are still in flight then.
+    stragglers: usize,
 }
 
 /// What the inputs of a plan do.
@@ -47,19 +49,43 @@ pub fn plan(lab: &Lab) -> Result<Plan, Obstacle> {
     if !config.clock {
         rehearsal.apply(Input::SetClock { on: true });
     }
-    let attempt = |rehearsal: &Rehearsal, set_up| {
-        split(rehearsal.clone(), set_up)
-            .or_else(|| split(rehearsal.clone(), SetUp { has_restarts: true, ..set_up }))
+    let search = |rehearsal: &Rehearsal, set_up| {
+        clearest(rehearsal.clone(), set_up)
+            .or_else(|| clearest(rehearsal.clone(), SetUp { has_restarts: true, ..set_up }))
     };
-    let plan = attempt(&rehearsal, SetUp::default()).or_else(|| {
+    let plan = search(&rehearsal, SetUp::default()).or_else(|| {
         repair(&mut rehearsal);
         rehearsal.run_until(&are_all_in_sync)?;
-        attempt(&rehearsal, SetUp { has_ended_faults: has_faults(lab), ..SetUp::default() })
+        search(&rehearsal, SetUp { has_ended_faults: has_faults(lab), ..SetUp::default() })
     });
     plan.ok_or(Obstacle::Faults)
 }
 
-fn split(mut rehearsal: Rehearsal, mut set_up: SetUp) -> Option<Plan> {
+/// Returns the split with the fewest stragglers, because its picture is the clearest.
+fn clearest(mut waiting: Rehearsal, set_up: SetUp) -> Option<Plan> {
+    let config = waiting.lab.config()?;
+    let heartbeat_ms = config.tick_ms * config.heartbeat_tick;
+    let mut best: Option<Plan> = None;
+    for number in 0..ATTEMPTS {
+        let plan = attempt(waiting.clone(), set_up, number);
+        best = best.into_iter().chain(plan).min_by_key(|plan| plan.stragglers);
+        if best.as_ref().is_some_and(|plan| plan.stragglers == 0) {
+            break;
+        }
+        // A round of heartbeats changes the random delays. Without a leader, waiting would only
+        // start an election.
+        if status::leader(&waiting.lab.node_summaries()).is_some() {
+            let next_ms = waiting.lab.now_ms() + heartbeat_ms;
+            waiting.run_until(&|lab| lab.now_ms() >= next_ms);
+        }
+    }
+    best
+}
+
+/// Rehearses one split. The `number` of the attempt chooses the candidates, and whether a delay is
+/// as short as possible. With an even number of voters, a candidate gives up at its last denial, so
+/// a longer delay can be needed for it to count its votes first.
+fn attempt(mut rehearsal: Rehearsal, mut set_up: SetUp, number: usize) -> Option<Plan> {
     let mut voters = running_voters(&rehearsal.lab)?;
     if !voters.len().is_multiple_of(2) {
         set_up.crashed = voters.pop()?;
@@ -68,22 +94,14 @@ fn split(mut rehearsal: Rehearsal, mut set_up: SetUp) -> Option<Plan> {
     if set_up.has_restarts {
         forget_leader(&mut rehearsal, &voters)?;
     }
+    let turn = (number / 2).checked_rem(voters.len())?;
+    voters.rotate_left(turn);
     let (first, second) = voters.split_at(voters.len() / 2);
-    set_up.candidates = [*first.first()?, *second.first()?];
-    set_up.has_delays = first.len() > 1;
-    let (timings, per_tick) = TIMINGS;
-    let wait_ms = rehearsal.lab.config()?.tick_ms.div_ceil(per_tick);
-    for _ in 0..timings {
-        let mut attempt = rehearsal.clone();
-        if campaign(&mut attempt, [first, second]).is_some()
-            && let Some(steps_to_split) = steps_to_split(attempt.lab, set_up.candidates)
-        {
-            return Some(Plan { inputs: attempt.inputs, set_up, steps_to_split });
-        }
-        let next_ms = rehearsal.lab.now_ms() + wait_ms;
-        rehearsal.run_until(&|lab| lab.now_ms() >= next_ms)?;
-    }
-    None
+    set_up.candidates = [first[0], second[0]];
+    let gap_ms =
+        if number.is_multiple_of(2) { 1 } else { rehearsal.lab.config()?.delay_ms.1.max(1) };
+    set_up.has_delays = campaign(&mut rehearsal, [first, second], gap_ms)?;
+    verify(rehearsal, set_up, first.len())
 }
 
 /// Returns the running voters in the order of the ring, with the leader last: it is the one to
@@ -98,10 +116,12 @@ fn running_voters(lab: &Lab) -> Option<Vec<NodeId>> {
     Some(voters)
 }
 
-/// Crashes a node, and waits until its last messages have arrived.
+/// Crashes a node, and waits until no message from or to it is in flight.
 fn crash(rehearsal: &mut Rehearsal, node: NodeId) -> Option<()> {
     rehearsal.apply(Input::Node(node, NodeInput::Crash))?;
-    rehearsal.run_until(&|lab| lab.messages().iter().all(|it| it.from != node || it.held))
+    let is_idle =
+        |lab: &Lab| lab.messages().iter().all(|it| it.held || it.from != node && it.to != node);
+    wait_for(rehearsal, &is_idle)
 }
 
 /// Restarts the leader among `voters`. With CheckQuorum, it also restarts the others, because a
@@ -121,49 +141,61 @@ fn forget_leader(rehearsal: &mut Rehearsal, voters: &[NodeId]) -> Option<()> {
     Some(())
 }
 
-/// Lets the first node of each half time out, and delays its requests to the voters of the other
-/// half until those have had the request of their own candidate.
-fn campaign(rehearsal: &mut Rehearsal, halves: [&[NodeId]; 2]) -> Option<()> {
-    let config = rehearsal.lab.config()?;
-    let longest_delay_ms = rehearsal.lab.links().iter().map(|link| link.delay_ms.1).max()?;
-    let delay = MessageInput::Delay { ms: longest_delay_ms + config.fsync_ms.1 };
-    let deadline_ms = rehearsal.lab.now_ms() + config.tick_ms * config.election_tick;
-    let mut late = Vec::new();
-    for [own, other] in [halves, [halves[1], halves[0]]] {
-        rehearsal.apply(Input::Node(own[0], NodeInput::Campaign))?;
-        late.extend(other[1..].iter().map(|voter| (own[0], *voter)));
+/// Lets the first node of each half time out, so that its request is the first to reach the rest of
+/// that half. The other candidate's request arrives at least `gap_ms` later. Returns whether any
+/// request has to be delayed for that.
+fn campaign(rehearsal: &mut Rehearsal, halves: [&[NodeId]; 2], gap_ms: u64) -> Option<bool> {
+    let newest = rehearsal.lab.messages().last().map(|message| message.id);
+    let request = |lab: &Lab, from, to| {
+        let is_request =
+            |it: &MessageView| (it.kind, it.from, it.to) == (MessageType::MsgVote, from, to);
+        lab.messages().into_iter().find(|it| is_request(it) && Some(it.id) > newest)
+    };
+    let mut has_delays = false;
+    for half in halves {
+        rehearsal.apply(Input::Node(half[0], NodeInput::Campaign))?;
     }
-    while !late.is_empty() && rehearsal.lab.now_ms() < deadline_ms {
-        for event in rehearsal.apply(Input::Next)? {
-            if let Event::Network(NetworkEvent::Sent { message }) = event
-                && message.kind == MessageType::MsgVote
-                && late.contains(&(message.from, message.to))
-            {
-                late.retain(|link| *link != (message.from, message.to));
-                rehearsal.apply(Input::Message(message.id, delay))?;
+    for [own, rival] in [halves, [halves[1], halves[0]]] {
+        for voter in &own[1..] {
+            let requests =
+                |lab: &Lab| request(lab, own[0], *voter).zip(request(lab, rival[0], *voter));
+            wait_for(rehearsal, &|lab| requests(lab).is_some())?;
+            let (first, second) = requests(&rehearsal.lab)?;
+            let ms = (first.due_ms + gap_ms).saturating_sub(second.due_ms);
+            if ms > 0 {
+                rehearsal.apply(Input::Message(second.id, MessageInput::Delay { ms }))?;
+                has_delays = true;
             }
         }
     }
-    late.is_empty().then_some(())
+    Some(has_delays)
 }
 
-/// Returns the number of steps until the votes are split evenly between the `candidates`, if that
-/// happens before another election, and before either of them gives up.
-fn steps_to_split(mut lab: Lab, candidates: [NodeId; 2]) -> Option<usize> {
-    let config = lab.config()?;
-    let deadline_ms = lab.now_ms() + config.tick_ms * config.election_tick;
-    for steps in 0..MAX_WAIT_STEPS {
-        if let Some(split) = Status::of(&lab).split_vote() {
-            let [(a, of_a), (b, of_b)] = &split.candidates[..] else { return None };
-            let are_planned = [a, b]
-                .iter()
-                .all(|it| it.role == StateType::Candidate && candidates.contains(&it.id));
-            return (are_planned && of_a.len() == of_b.len()).then_some(steps);
-        }
-        if lab.now_ms() >= deadline_ms || lab.check(&Input::Next).is_err() {
-            break;
-        }
-        lab.apply(&Input::Next);
-    }
-    None
+/// Simulates on from `prepared`. Returns a plan if both of its candidates get this many `votes`
+/// before another election starts, and before either of them gives up.
+fn verify(prepared: Rehearsal, set_up: SetUp, votes: usize) -> Option<Plan> {
+    let mut played = Rehearsal::new(&prepared.lab);
+    wait_for(&mut played, &|lab| Status::of(lab).split_vote().is_some())?;
+    let status = Status::of(&played.lab);
+    let is_planned = status.split_vote()?.candidates.iter().all(|(node, voters)| {
+        set_up.candidates.contains(&node.id)
+            && (node.role, voters.len()) == (StateType::Candidate, votes)
+    });
+    let is_straggler =
+        |it: &&MessageView| matches!(it.kind, MessageType::MsgVote | MessageType::MsgVoteResp);
+    is_planned.then(|| Plan {
+        inputs: prepared.inputs,
+        set_up,
+        steps_to_split: played.inputs.len(),
+        stragglers: played.lab.messages().iter().filter(is_straggler).count(),
+    })
+}
+
+/// Lets time pass until `is_done` returns true. Returns `None` if that takes a whole election
+/// timeout, in which other nodes can start elections.
+fn wait_for(rehearsal: &mut Rehearsal, is_done: &dyn Fn(&Lab) -> bool) -> Option<()> {
+    let config = rehearsal.lab.config()?;
+    let deadline_ms = rehearsal.lab.now_ms() + config.tick_ms * config.election_tick;
+    rehearsal.run_until(&|lab| lab.now_ms() >= deadline_ms || is_done(lab))?;
+    (rehearsal.lab.now_ms() < deadline_ms).then_some(())
 }

@@ -14,8 +14,12 @@ const FULL_HEAD: (i32, i32) = (120, 4 * HEAD_LINE);
 const SHORT_HEAD: (i32, i32) = (88, 2 * HEAD_LINE);
 /// The horizontal or vertical distance from a node's centre to its head, which clears its signs.
 const HEAD_DISTANCE: i32 = LARGE_RADIUS + INSET;
+/// The space between a head and the side of the pane.
+const EDGE: i32 = 3;
 /// With this margin above the top node, its head can be beside it and still above its links.
 const LIFT: i32 = 24;
+/// The margins above and below the ring take at most this many percent of the height.
+const MAX_MARGINS: i32 = 40;
 /// Largest first. From 160%, the smallest text has 19 px.
 const SCALES: [i32; 10] = [300, 250, 225, 200, 175, 160, 150, 135, 117, 100];
 const MAX_SCALE_AT_DESK: i32 = 160;
@@ -48,6 +52,7 @@ impl Ring {
         scales
             .find_map(|scale| at(scale, FULL_HEAD, distance))
             .or_else(|| at(Scale::ONE, FULL_HEAD, ROOM_FOR_ARROW))
+            .or_else(|| at(Scale::ONE, SHORT_HEAD, distance))
             .or_else(|| at(Scale::ONE, SHORT_HEAD, ROOM_FOR_ARROW))
     }
 
@@ -98,9 +103,11 @@ fn arrange(ids: &[NodeId], area: Rect, head: (i32, i32), distance: f64) -> Optio
         (width / 2, height, height),
         (0, height, height),
     ];
-    margins.into_iter().find_map(|(side, top, bottom)| {
+    let leaves_room =
+        |(_, top, bottom): &(i32, i32, i32)| 100 * (top + bottom) <= MAX_MARGINS * area.height;
+    margins.into_iter().filter(leaves_room).find_map(|(side, top, bottom)| {
         let room = Rect::new(side, top, area.width - 2 * side, area.height - top - bottom);
-        let centres = places(ids.len(), room.grown(-HEAD_DISTANCE, -HEAD_DISTANCE));
+        let centres = places(ids.len(), room.grown(-HEAD_DISTANCE - EDGE, -HEAD_DISTANCE));
         if least_distance(&centres) < distance {
             return None;
         }

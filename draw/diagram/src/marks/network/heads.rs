@@ -1,12 +1,13 @@
 //! The words beside the nodes if the network has the whole pane, and the label of a timer.
 use super::ballots::{DENIED, RIVAL, with_cross};
-use super::labels::block;
+use super::labels::{block, corner};
 use super::nodes::name_within;
 use crate::content::network::Network;
 use crate::content::network::head::{Line, Slots};
 use crate::content::network::node::Node;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::ring::{HEAD_LINE, Ring};
+use crate::layout::vector::Vector;
 use crate::marks::head::word;
 use crate::marks::mark::{Group, Role, Shape, Target, Text, ink};
 use font::Font;
@@ -126,17 +127,23 @@ fn draw_slots(slots: &Slots, row: Row) -> Vec<Group> {
     groups
 }
 
-/// Names the first election timer that has room for a label, with a small copy of its ring.
+/// Names the first election timer that has room for a label on its outside, or else has the label
+/// in a corner. A small copy of the timer shows what the label is about.
 pub(super) fn timer_label(network: &Network, ring: &Ring, taken: &[Rect]) -> Option<Group> {
-    let words = network.timer_label.as_ref()?;
+    let (words, timers) = (network.timer_label.as_ref()?, &network.movement.timers);
     let size = block(std::slice::from_ref(words), Point::default()).grown(SIGN_WIDTH / 2, 0);
     let taken = [taken, &ring.heads].concat();
-    let has_timer = |id| network.movement.timers.iter().any(|(node, _)| *node == id);
-    let (node, area) =
-        ring.nodes.iter().filter(|it| has_timer(it.0)).find_map(|(id, centre)| {
-            let mut areas = ring.places_at(*centre, (size.width / 2, size.height / 2), &taken);
-            Some((*id, areas.find(|area| ring.is_off_links(*area))?))
-        })?;
+    let at_node = |&(node, _): &(u64, _)| {
+        let centre = ring.centre(node)?;
+        let outwards = Vector::towards(ring.area.centre(), centre);
+        let is_outside = |area: &Rect| {
+            Vector::between(centre, area.centre()).dot(outwards) >= 0.0 && ring.is_off_links(*area)
+        };
+        let mut areas = ring.places_at(centre, (size.width / 2, size.height / 2), &taken);
+        Some((node, areas.find(is_outside)?))
+    };
+    let in_corner = || Some((timers.first()?.0, corner(ring, size, &taken)?));
+    let (node, area) = timers.iter().find_map(at_node).or_else(in_corner)?;
     let centre = Point::new(area.x + SIGN_WIDTH / 2 + 1, area.centre().y);
     let start = Point::new(area.x + SIGN_WIDTH + 2, centre.y);
     let group = Group::new(Role::Key, node)

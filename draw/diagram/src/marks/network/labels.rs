@@ -21,7 +21,7 @@ pub(super) fn of_faults(network: &Network, ring: &Ring, mut taken: Vec<Rect>) ->
     let mut groups = Vec::new();
     let of_all = &network.faults.of_all_links;
     if !of_all.is_empty()
-        && let Some(area) = corner(ring, of_all, &taken)
+        && let Some(area) = corner(ring, block(of_all, Point::default()), &taken)
     {
         taken.push(area);
         groups.push(with_block(Group::new(Role::LinkLabel, 0), ink::STRONG, of_all, area));
@@ -42,10 +42,11 @@ pub(super) fn of_faults(network: &Network, ring: &Ring, mut taken: Vec<Rect>) ->
     groups
 }
 
-fn corner(ring: &Ring, lines: &[String], taken: &[Rect]) -> Option<Rect> {
+/// Returns a box of this size in a free corner.
+pub(super) fn corner(ring: &Ring, size: Rect, taken: &[Rect]) -> Option<Rect> {
     let (right, bottom) = (ring.area.right(), ring.area.bottom());
     let corners = [(0, 0), (right, 0), (0, bottom), (right, bottom)];
-    let areas = corners.map(|(x, y)| ring.moved_inside(block(lines, Point::new(x, y))));
+    let areas = corners.map(|(x, y)| ring.moved_inside(Rect { x, y, ..size }));
     areas.into_iter().find(|area| ring.is_free(*area, taken))
 }
 

@@ -37,6 +37,10 @@ pub(super) fn faults(run: &Timeline, context: &mut DiagramContext) -> Vec<String
     if nodes.len() <= most_nodes && !nodes.iter().all(|node| !node.up || has_head(node.id)) {
         faults.push("a node has no head".to_owned());
     }
+    let has_timer = still(&vm).all(Role::Timer).next().is_some();
+    if nodes.len() <= most_nodes && has_timer && vm.labels.all(Role::Key).count() != 1 {
+        faults.push("no timer has a label".to_owned());
+    }
     if vm.options.len() != nodes.len() {
         faults.push("a node has no option".to_owned());
     }
@@ -140,6 +144,20 @@ fn presented_with_five_nodes_every_text_has_19_px_and_nothing_moves() {
         assert_eq!(vm.labels.all(Role::Key).count(), 1, "at {}", run.position());
     }
     assert!(status::leader(&run.lab().nodes()).is_some(), "the run has a second election");
+}
+
+#[test]
+fn each_head_is_beside_its_node_at_any_width_of_a_presentation() {
+    let run = run_to_end("cluster nodes=5 seed=3\ncampaign 1\nrun 500ms");
+    for width in 1270..1290 {
+        let size = PaneSize { width: width.into(), ..PRESENTED };
+        let vm = network(&alone(&run, Audience::Room), size);
+        for (node, centre) in &vm.centres {
+            let mut texts =
+                vm.labels.all(Role::Head).filter(|it| it.id == *node).flat_map(Group::texts);
+            assert!(texts.all(|it| !(it.area.x..it.area.right()).contains(&centre.x)), "{width}");
+        }
+    }
 }
 
 #[test]

@@ -107,7 +107,13 @@ fn five_nodes_play_from_the_set_up_to_the_split() {
     store.reduce(Command::CauseSplitVote);
     let set_up = store.run.split_vote_set_up(store.position(), Locale::EN);
     let told = Vec::from_iter(set_up.into_iter().chain(store.watch_playback()));
-    expect![[r#""#]].assert_eq(&told.join("\n"));
+    expect![[r#"
+        To set this up, Raftglass crashed n1 and made n3 and n5 time out together. It delayed some of their vote requests.
+        MsgVote from n3 to n2 is delayed by 21 ms.
+        n3 denies n5 its vote: it already voted for itself in term 2.
+        n4 votes for n3 in term 2.
+        n4 denies n5 its vote: it already voted for n3 in term 2.
+        Split vote: n3 and n5 have 2 votes each but need 3, so random timeouts decide which node starts a new term."#]].assert_eq(&told.join("\n"));
 }
 
 #[test]
