@@ -6,6 +6,7 @@
 
 use crate::rehearsal::Rehearsal;
 use crate::rejection::{Obstacle, are_all_in_sync, has_faults, repair};
+use cluster::event::{Event, NetworkEvent};
 use cluster::input::{Input, MessageInput, NodeInput};
 use cluster::view::MessageView;
 use raft_core::{MessageType, NodeId, StateType};
@@ -183,11 +184,26 @@ fn verify(prepared: Rehearsal, set_up: SetUp, votes: usize) -> Option<Plan> {
     });
     let is_straggler =
         |it: &&MessageView| matches!(it.kind, MessageType::MsgVote | MessageType::MsgVoteResp);
-    is_planned.then(|| Plan {
+    (is_planned && is_undisturbed(prepared.lab, &played.inputs)).then(|| Plan {
         inputs: prepared.inputs,
         set_up,
         steps_to_split: played.inputs.len(),
         stragglers: played.lab.messages().iter().filter(is_straggler).count(),
+    })
+}
+
+/// Returns whether no vote or denial is duplicated or overtaken during some `inputs`. The narration
+/// does not report a split vote for such a response.
+fn is_undisturbed(mut lab: Lab, inputs: &[Input]) -> bool {
+    inputs.iter().all(|input| {
+        lab.apply(input).iter().all(|event| match event {
+            Event::Network(NetworkEvent::Delivered { message })
+                if message.kind == MessageType::MsgVoteResp =>
+            {
+                lab.cluster().is_none_or(|it| !it.was_disturbed(message.to, message.id))
+            }
+            _ => true,
+        })
     })
 }
 

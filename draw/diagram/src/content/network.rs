@@ -19,7 +19,7 @@ use movement::Movement;
 use node::Node;
 use raft_core::NodeId;
 
-/// With more nodes, a link is drawn only while it has a message or a fault.
+/// With more nodes, a link is drawn only while it has a message, a fault, a vote or a denial.
 const MAX_NODES_WITH_ALL_LINKS: usize = 5;
 
 pub(crate) struct Network {
@@ -94,7 +94,10 @@ impl Network {
             return Vec::new();
         }
         let mut pairs = self.pairs_within_sides();
-        pairs.retain(|pair| !self.faults.affects(*pair));
+        let has_ballot = |(a, b): Direction| {
+            self.ballots.iter().any(|it| [(a, b), (b, a)].contains(&(it.voter, it.candidate)))
+        };
+        pairs.retain(|pair| !self.faults.affects(*pair) && !has_ballot(*pair));
         pairs
     }
 

@@ -33,7 +33,8 @@ fn splits(headlines: &[String]) -> Vec<&str> {
 fn a_split_vote_is_one_stop_and_one_line_and_no_count_is_told_twice() {
     let mut run = play("nodes=5\nrun 1416ms\ncrash 3\ncampaign 1\ncampaign 4");
     let headlines = stops(&run);
-    let expected = "n1 and n4 have 2 votes each but need 3, so random timeouts decide which node starts a new term.";
+    let expected =
+        "n1 and n4 have 2 votes each but need 3, so a random timeout starts the next term.";
     assert_eq!(splits(&headlines), [expected]);
     let counts = headlines.iter().filter(|it| it.starts_with("n1 has 2 of 5 votes"));
     assert_eq!(counts.count(), 1, "{headlines:#?}");

@@ -10,6 +10,7 @@ use raft_core::{NodeId, StateType, Term};
 
 pub(crate) struct Node {
     pub id: NodeId,
+    pub name: String,
     pub term: Term,
     /// The line under the name: the term, or that the node is down.
     pub state: String,
@@ -33,6 +34,7 @@ impl Node {
         let has_head = context.network.share == NetworkShare::Everything;
         Node {
             id: node.id,
+            name: labels::node(node.id),
             term: node.term,
             state: context.fill(state, args),
             tags: if node.up { tags(context, node) } else { Vec::new() },

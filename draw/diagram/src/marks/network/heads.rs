@@ -1,7 +1,7 @@
 //! The words beside the nodes if the network has the whole pane, and the label of a timer.
 use super::ballots::{DENIED, RIVAL, with_cross};
 use super::labels::{block, corner};
-use super::nodes::name_within;
+use crate::content::labels;
 use crate::content::network::Network;
 use crate::content::network::head::{Line, Slots};
 use crate::content::network::node::Node;
@@ -16,6 +16,8 @@ use font::Font;
 const SLOT_STEP: i32 = 27;
 const SLOT_GAP: i32 = 3;
 const SLOT_HEIGHT: i32 = 16;
+/// Narrower slots have only the numbers of their voters.
+const MIN_STEP_FOR_NAMES: i32 = 21;
 /// More than any row has, so that each slot of a node has a number of its own.
 const SLOTS_PER_ROW: usize = 100;
 /// The width for the name of a half of a joint configuration. It is fixed, so that both rows of
@@ -104,6 +106,7 @@ fn draw_slots(slots: &Slots, row: Row) -> Vec<Group> {
     let count = slots.needed.max(1) as i32;
     let step = SLOT_STEP.min((row.area.width - indent + SLOT_GAP) / count);
     let start = row.start(indent + step * count - SLOT_GAP);
+    let has_names = step >= MIN_STEP_FOR_NAMES;
     let mut groups = Vec::new();
     if indent > 0 {
         let half = Text::start(&slots.half, Font::PLAIN, start);
@@ -118,10 +121,13 @@ fn draw_slots(slots: &Slots, row: Row) -> Vec<Group> {
             continue;
         };
         let group = group.variant(if slots.is_rival { RIVAL } else { "" });
-        let group = group.rect("vote-slot__box", area, 4);
-        groups.push(match name_within(*voter, Font::BOLD, area.centre(), area.width - 2) {
-            Some(name) => group.text("vote-slot__voter", name),
-            None => group,
+        let name = if has_names { labels::node(*voter) } else { voter.to_string() };
+        let (group, name) =
+            (group.rect("vote-slot__box", area, 4), Text::centred(name, Font::BOLD, area.centre()));
+        groups.push(if name.area.width < area.width {
+            group.text("vote-slot__voter", name)
+        } else {
+            group
         });
     }
     groups
@@ -147,7 +153,7 @@ pub(super) fn timer_label(network: &Network, ring: &Ring, taken: &[Rect]) -> Opt
     let centre = Point::new(area.x + SIGN_WIDTH / 2 + 1, area.centre().y);
     let start = Point::new(area.x + SIGN_WIDTH + 2, centre.y);
     let group = Group::new(Role::Key, node)
-        .rect("link-label__box", area, 8)
+        .rect("node-ground", area, 0)
         .circle("badge__ring", centre, SAMPLE_RADIUS)
         .with("badge__timer", Shape::Arc { centre, radius: SAMPLE_RADIUS, degrees: 240 });
     Some(group.text(ink::SOFT, Text::start(words, Font::PLAIN, start)))

@@ -1,7 +1,6 @@
 //! The nodes, with the signs and the tags that are attached to them.
 use super::labels::{block, with_block};
 use super::{NodeOptionVm, stage};
-use crate::content::labels;
 use crate::content::network::Network;
 use crate::content::network::node::Node;
 use crate::content::style::RoleStyle;
@@ -72,13 +71,6 @@ fn term_target(node: &Node, centre: Point, ring: &Ring) -> Option<Group> {
     Some(group.watching(Some(term.watch?)).line("term-target", ends.to_vec()))
 }
 
-/// Returns a node's name around a point. As in a lane, a name that does not fit loses its `n`, and
-/// is then left out.
-pub(super) fn name_within(node: u64, font: Font, centre: Point, width: i32) -> Option<Text> {
-    let names = [labels::node(node), node.to_string()];
-    names.into_iter().map(|it| Text::centred(it, font, centre)).find(|it| it.area.width <= width)
-}
-
 fn draw_node(network: &Network, node: &Node, centre: Point, ring: &Ring) -> Group {
     let mut group = Group::new(Role::Node, node.id)
         .variant(node.style.class())
@@ -95,11 +87,13 @@ fn draw_node(network: &Network, node: &Node, centre: Point, ring: &Ring) -> Grou
         let [above, below] =
             [-LINE_OFFSETS.0, LINE_OFFSETS.1].map(|dy| Point::new(centre.x, centre.y + dy));
         return group
-            .text("badge__label", Text::centred(labels::node(node.id), LARGE_NAME, above))
+            .text("badge__label", Text::centred(&node.name, LARGE_NAME, above))
             .text("badge__state", Text::centred(state, Font::PLAIN, below));
     }
+    // As in a lane, a name that does not fit loses its `n`, and is then left out.
     let font = if ring.radius >= MIN_RADIUS_OF_LARGE_NAME { LARGE_NAME } else { Font::BOLD };
-    match name_within(node.id, font, centre, 2 * ring.radius - 4) {
+    let names = [&node.name[..], &node.name[1..]].map(|name| Text::centred(name, font, centre));
+    match names.into_iter().find(|it| it.area.width <= 2 * ring.radius - 4) {
         Some(name) => group.text("badge__label", name),
         None => group,
     }

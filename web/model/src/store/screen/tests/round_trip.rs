@@ -74,6 +74,7 @@ fn each_demonstration_keeps_its_words() {
         (Command::Start(StartAction::Reconnect), ""),
         (Command::Start(StartAction::FollowProposal), ""),
         (Command::CauseRejection, ""),
+        (Command::CauseSplitVote, ""),
     ] {
         let mut tab = Browser::default().open("keys=page");
         play(&mut tab, command.clone(), 200_000);

@@ -113,7 +113,7 @@ fn five_nodes_play_from_the_set_up_to_the_split() {
         n3 denies n5 its vote: it already voted for itself in term 2.
         n4 votes for n3 in term 2.
         n4 denies n5 its vote: it already voted for n3 in term 2.
-        Split vote: n3 and n5 have 2 votes each but need 3, so random timeouts decide which node starts a new term."#]].assert_eq(&told.join("\n"));
+        Split vote: n3 and n5 have 2 votes each but need 3, so a random timeout starts the next term."#]].assert_eq(&told.join("\n"));
 }
 
 #[test]
