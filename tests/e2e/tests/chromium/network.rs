@@ -114,3 +114,13 @@ async fn a_card_of_the_lesson_on_elections_has_the_network_beside_its_logs() -> 
     app.expect_accessible().await?;
     app.finish().await
 }
+
+#[tokio::test]
+async fn the_network_diagram_plays_a_split_vote_and_tells_screen_readers_the_votes() -> Result {
+    let app = App::open(LAPTOP, "?nodes=3&diagram=network").await?;
+    app.click("cause-split-vote").await?;
+    app.wait_for_text("headline", "Split vote").await?;
+    app.page.wait_for_element(".ring [role=option][aria-label*='1 vote, needs 2']").await?;
+    app.expect_accessible().await?;
+    app.finish().await
+}

@@ -45,7 +45,6 @@ pub struct ActionOffers {
     pub can_cause_rejection: bool,
     /// Whether *Cause a rejection* moves from the toolbar to the panel of *More*.
     pub is_rejection_under_more: bool,
-    pub is_rejection_in_toolbar: bool,
     /// Whether the switch of the random faults takes the place of *Cause a rejection*, which needs
     /// a cluster at rest.
     pub has_faults_in_toolbar: bool,
@@ -114,7 +113,6 @@ impl ActionOffers {
             is_proposal_primary: mode.embeds_run(),
             can_cause_rejection,
             is_rejection_under_more: lacks(Control::CauseRejection),
-            is_rejection_in_toolbar: has_room_for_rejection && !mode.drive.runs_by_itself(),
             has_faults_in_toolbar: has_room_for_rejection && mode.drive.runs_by_itself(),
             offers_load,
             is_load_in_toolbar: offers_load && !lacks(Control::Load),

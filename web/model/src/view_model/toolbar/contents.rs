@@ -33,7 +33,8 @@ impl Contents {
             is_about_elections,
             node_action_count: offers.node_action_count + missing,
             has_writes: missing == 0,
-            is_cause_under_more: offers.is_rejection_under_more || missing > 1,
+            // The controls for writes leave room for two buttons.
+            is_cause_under_more: missing > 1 || missing == 0 && offers.is_rejection_under_more,
         }
     }
 
@@ -94,6 +95,12 @@ mod tests {
             let [shown, more] = controls(&store);
             assert_eq!(shown[..3], ["crash", "time-out", "partition"], "{width}");
             assert!(shown.len() <= in_logs.len(), "{width}: {shown:?}, {in_logs:?}");
+            // Only the toolbar of a phone, which has no room for *Isolate*, leaves it to *More*.
+            assert_eq!(
+                shown.contains(&"cause-split-vote"),
+                in_logs.contains(&"isolate"),
+                "{width}"
+            );
             let all = [shown, more].concat();
             let causes = Vec::from_iter(all.iter().filter(|it| it.starts_with("cause")));
             assert!(matches!(causes[..], [it] if it.starts_with("cause-split-vote")), "{all:?}");

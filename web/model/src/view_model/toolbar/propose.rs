@@ -49,7 +49,9 @@ pub fn client(
     client: &ClientState,
 ) -> ClientVm {
     let (actions, contents) = (scene.offers.actions, Contents::of(screen));
-    let has_cause = actions.is_rejection_in_toolbar && !contents.is_cause_under_more;
+    let has_cause = actions.can_cause_rejection
+        && !actions.has_faults_in_toolbar
+        && !contents.is_cause_under_more;
     let has_load = actions.is_load_in_toolbar && contents.has_writes;
     ClientVm {
         draft: client.draft.clone(),
