@@ -14,6 +14,7 @@ impl Screen<'_> {
             return DiagramChoice::of(Diagram::Network);
         }
         let is_drawn = self.can_draw(choice.diagram)
+            && self.suits_question(choice.diagram)
             && (choice.diagram != Diagram::Storage || self.depth() == Depth::Etcd);
         if is_drawn { choice } else { DiagramChoice::default() }
     }
@@ -41,6 +42,15 @@ impl Screen<'_> {
             Diagram::Storage => is_simulated,
             Diagram::Backoff => is_simulated && self.source_layout().is_none(),
             Diagram::Network => self.source_layout().is_none(),
+        }
+    }
+
+    /// A question of Predict needs the logs, unless it is about a vote.
+    fn suits_question(&self, diagram: Diagram) -> bool {
+        match (diagram, self.shown_question()) {
+            (Diagram::Logs | Diagram::Storage, _) | (_, None) => true,
+            (Diagram::Network, Some(card)) => card.question.kind == predict::Kind::Vote,
+            (Diagram::Backoff, Some(_)) => false,
         }
     }
 

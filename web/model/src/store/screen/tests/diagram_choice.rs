@@ -1,7 +1,7 @@
 //! Tests what chooses the diagram and its focus, and what leaves them alone.
 
 use super::*;
-use crate::action::{Addition, Lecture, Select, StartAction, View};
+use crate::action::{Addition, Lecture, Predict, Select, Shortcut, StartAction, View};
 use crate::store::base::diagram_choice::DiagramChoice;
 use crate::store::base::lines::Lines;
 use crate::store::base::prefs::Depth;
@@ -84,6 +84,21 @@ fn only_the_first_demonstration_plays_in_storage() {
     assert_eq!(shown(&tab).0, Diagram::Storage);
     play(&mut tab, Command::Start(StartAction::Reconnect), 1_000);
     assert_eq!(shown(&tab).0, Diagram::Logs);
+}
+
+#[test]
+fn network_gives_way_to_the_logs_only_while_predict_asks_about_them() {
+    for (kind, diagram) in [("vote", Diagram::Network), ("append", Diagram::Logs)] {
+        let mut tab = open(&format!("nodes=3&diagram=network&predict={kind}"));
+        tab.act(Select::Node(Some(1)));
+        tab.act(Command::OnSelected(Shortcut::Campaign));
+        tab.act(Predict::SeekQuestion);
+        finish_work(&mut tab);
+        assert!(tab.store.shown_question().is_some(), "{kind}");
+        assert_eq!(shown(&tab).0, diagram, "{kind}");
+        tab.act(Predict::Toggle);
+        assert_eq!(shown(&tab).0, Diagram::Network, "{kind}");
+    }
 }
 
 #[test]
