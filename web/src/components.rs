@@ -5,7 +5,6 @@ pub(crate) mod inspect;
 pub(crate) mod learn;
 pub(crate) mod lecture;
 pub(crate) mod log_diagram;
-pub(crate) mod main_pane;
 pub(crate) mod menu;
 pub(crate) mod narration;
 pub(crate) mod network;

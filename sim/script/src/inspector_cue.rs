@@ -62,8 +62,8 @@ pub fn inspector_cues(source: &str, run: &Run) -> Vec<InspectorCue> {
     SubjectCues::read(source, run).inspector
 }
 
-/// A `look` command with `diagram`, `focus-nodes`, `show`, `hide` or `since`. It applies to the next
-/// card.
+/// A `look` command with `diagram`, `focus-nodes`, `show`, `hide` or `since`. It applies to the
+/// next card.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DiagramCue {
     /// The 1-based line of the command.

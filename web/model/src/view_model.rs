@@ -7,7 +7,6 @@ pub mod labels;
 pub mod learn;
 pub mod lecture;
 pub mod log_diagram;
-pub mod main_pane;
 pub mod menu;
 pub mod narration;
 pub mod network;

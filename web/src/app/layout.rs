@@ -44,9 +44,9 @@ use model::store::screen::network::NetworkPlace;
 use model::store::screen::sizes::MeasuredPane;
 use model::view_model;
 use model::view_model::learn::lesson::{self, CardVm};
-use model::view_model::main_pane::MainPaneVm;
 use model::view_model::narration::NarrationVm;
 use model::view_model::page::announcement;
+use model::view_model::page::main_pane::MainPaneVm;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -152,6 +152,7 @@ impl Layout<'_> {
             self.has_slide_column().then_some("has-slide-column"),
             self.has_top_bar().then_some("has-top-bar"),
             self.has_diagram_bar().then_some("has-diagram-bar"),
+            (self.network_place == Some(NetworkPlace::Main)).then_some("shows-network"),
             view.prefs.large_text.then_some("big"),
             self.has_card_below().then_some("card-below"),
             view.prefs.ignores_characters.then_some("no-character-keys"),
@@ -385,7 +386,7 @@ mod tests {
                         store.view.prefs.tabs.choose(tab);
                         let _ = render(
                             &store,
-                            view_model::main_pane::main_pane(&store, store.view.sizes.logs),
+                            view_model::page::main_pane::main_pane(&store, store.view.sizes.logs),
                             Redraw::AtOnce,
                             &Callback::noop(),
                             &NodeRef::default(),

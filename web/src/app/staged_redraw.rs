@@ -1,7 +1,7 @@
-//! Prepares a redraw during playback over several animation frames: one lays out the diagram, the next
-//! builds the rest of the page, and only the third changes the DOM.
+//! Prepares a redraw during playback over several animation frames: one lays out the diagram, the
+//! next builds the rest of the page, and only the third changes the DOM.
 
-use model::view_model::main_pane::MainPaneVm;
+use model::view_model::page::main_pane::MainPaneVm;
 use std::cell::RefCell;
 use yew::Html;
 
@@ -15,7 +15,8 @@ enum Stage {
 pub(crate) struct StagedRedraw(RefCell<Option<Stage>>);
 
 impl StagedRedraw {
-    /// Starts a redraw with the diagram that this frame has laid out. It replaces an unfinished one.
+    /// Starts a redraw with the diagram that this frame has laid out. It replaces an unfinished
+    /// one.
     pub(crate) fn start(&self, diagram: MainPaneVm) {
         self.0.replace(Some(Stage::Diagram(diagram)));
     }
@@ -55,7 +56,7 @@ impl StagedRedraw {
 mod tests {
     use super::*;
     use model::store::Store;
-    use model::view_model::main_pane::main_pane;
+    use model::view_model::page::main_pane::main_pane;
 
     fn started() -> StagedRedraw {
         let (redraw, store) = (StagedRedraw::default(), Store::fresh());

@@ -21,7 +21,7 @@ use drawing::{Canvas, canvas, svg};
 use focus_sign::FocusSign;
 use message_layer::MessageLayer;
 use model::action::{Action, Select, Time};
-use model::view_model::main_pane::FocusVm;
+use model::view_model::page::main_pane::FocusVm;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;

@@ -30,8 +30,8 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed, places: &Places) {
         }
         canvas.add(shadow);
     }
-    for number in 0..places.rows.len() {
-        draw_row(canvas, placed, places, number, tops[number]);
+    for (number, top) in tops.iter().enumerate().take(places.rows.len()) {
+        draw_row(canvas, placed, places, number, *top);
     }
     log::draw_bars(canvas, placed);
     // In a narrow lane, an outline would touch the text above its row.

@@ -2,20 +2,21 @@
 
 use super::Layout;
 use crate::components::inspect::inside;
+use crate::components::log_diagram;
 use crate::components::log_diagram::legend::LegendLink;
 use crate::components::log_diagram::marker_actions::MarkerActions;
 use crate::components::network::drawing::NetworkDiagram;
+use crate::components::page::main_pane;
 use crate::components::widgets::deferred::Part;
 use crate::components::widgets::focus::RevealLane;
 use crate::components::widgets::measured::Measured;
 use crate::components::widgets::memo::memo;
-use crate::components::{log_diagram, main_pane};
 use diagram::DiagramVm;
 use model::store::screen::sizes::MeasuredPane;
 use model::view_model as vm;
 use model::view_model::inspect::inside::InsideVm;
 use model::view_model::inspect::progress::states::told_follower;
-use model::view_model::main_pane::MainPaneVm;
+use model::view_model::page::main_pane::MainPaneVm;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -25,7 +26,7 @@ impl Layout<'_> {
     pub(super) fn diagram_bar(&self) -> Html {
         html! {
             if self.has_diagram_bar() {
-                <div class="diagram-bar">{ memo(self.props(vm::main_pane::switch(self.store)), main_pane::switch) }</div>
+                <div class="diagram-bar">{ memo(self.props(vm::page::main_pane::switch(self.store)), main_pane::switch) }</div>
             }
         }
     }
@@ -56,7 +57,7 @@ impl Layout<'_> {
     }
 
     fn lanes(&self, lanes: &Rc<DiagramVm>) -> Html {
-        let props = (self.shared_props(lanes), vm::main_pane::focus(self.store), self.redraw);
+        let props = (self.shared_props(lanes), vm::page::main_pane::focus(self.store), self.redraw);
         html! {
             <>
                 { self.redraw.part(Part::State, memo(props, |(props, focus, redraw)| log_diagram::pane(props, focus.as_ref(), *redraw))) }

@@ -6,12 +6,13 @@ use crate::components::history::chart;
 use crate::components::inspect::progress;
 use crate::components::learn::lesson::LessonCard;
 use crate::components::lecture::presenter_controls::PresenterControls;
+use crate::components::narration;
 use crate::components::page::header::{node_count, view_switch};
+use crate::components::page::main_pane;
 use crate::components::playback::controls::{predict_toggle, speed};
 use crate::components::widgets::button::{Button, on_click};
 use crate::components::widgets::deferred::Part;
 use crate::components::widgets::memo::memo;
-use crate::components::{main_pane, narration};
 use model::action::{Client, Command, View};
 use model::i18n::keys;
 use model::store::base::prefs::Tab;
@@ -80,7 +81,7 @@ impl Layout<'_> {
         let switch = if has_room { main_pane::switch } else { main_pane::compact_switch };
         html! {
             <div class={classes!("sheet-bar", "top-bar", is_small.then_some("is-small"))} role="group" aria-label={store.text(keys::PRESENT_CONTROLS)}>
-                { memo(self.props(view_model::main_pane::switch(store)), switch) }
+                { memo(self.props(view_model::page::main_pane::switch(store)), switch) }
                 { node_count(&header) }
                 { self.actions() }
                 { for self.predict() }

@@ -115,7 +115,7 @@ async fn shown(store: &Store, logs: &Rc<DiagramVm>) -> BTreeSet<String> {
     let logs = Rc::new(DiagramVm { legend_link, ..DiagramVm::clone(logs) });
     let html = render(
         store,
-        model::view_model::main_pane::MainPaneVm::Lanes(logs),
+        model::view_model::page::main_pane::MainPaneVm::Lanes(logs),
         Redraw::AtOnce,
         &dispatch,
         &root,

@@ -5,7 +5,7 @@ use diagram::LaneVm;
 use model::action::{Action, Select};
 use model::i18n::{Locale, keys};
 use model::view_model::labels;
-use model::view_model::main_pane::FocusVm;
+use model::view_model::page::main_pane::FocusVm;
 use yew::prelude::*;
 
 /// Four corners of a viewfinder.

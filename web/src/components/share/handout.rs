@@ -3,7 +3,7 @@ use crate::components::inspect::inside::inside;
 use crate::components::lecture::slide_drawing::slide_drawing;
 use crate::components::lecture::slide_text::slide_text;
 use crate::components::lecture::title_slide;
-use crate::components::main_pane;
+use crate::components::page::main_pane;
 use model::i18n::Locale;
 use model::view_model::share::handout::{PageContent, PageVm, SlideTextVm};
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! The export of slides: the forms, and the stage on which a picture is drawn.
 use crate::components::inspect::inside;
 use crate::components::lecture::slide_drawing::slide_drawing;
-use crate::components::main_pane;
 use crate::components::network::drawing::NetworkDiagram;
+use crate::components::page::main_pane;
 use crate::components::playback;
 use crate::components::widgets::button::Button;
 use crate::components::widgets::props::Props;

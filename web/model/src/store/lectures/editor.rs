@@ -100,7 +100,8 @@ impl Editor<'_> {
     }
 
     /// Appends slides to the saved lecture on screen. Without such a lecture, uses the most
-    /// recently used lecture, or creates a new lecture. Adds nothing if it already ends with these slides.
+    /// recently used lecture, or creates a new lecture. Adds nothing if it already ends with these
+    /// slides.
     pub(super) fn add(&mut self, slides: &[WordedSlide]) -> Option<()> {
         let Lectures { open, collection, files, .. } = &*self.lectures;
         let shown = self.current.and(open.as_ref()).and_then(|it| self.editable(it.saved_id?));

@@ -60,8 +60,8 @@ impl Screen<'_> {
         chosen.is_some_and(|it| it.diagram == Diagram::Storage) && self.can_draw(Diagram::Storage)
     }
 
-    /// Returns the diagrams that the switch offers. A lesson or a practice set in the Paper view has
-    /// no Storage, because it cannot change its view.
+    /// Returns the diagrams that the switch offers. A lesson or a practice set in the Paper view
+    /// has no Storage, because it cannot change its view.
     pub(crate) fn offered_diagrams(&self) -> Vec<Diagram> {
         let keeps_paper_view = self.is_studying() && self.depth() == Depth::Paper;
         let mut diagrams = Diagram::ALL.to_vec();

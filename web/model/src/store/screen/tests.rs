@@ -11,7 +11,7 @@ use crate::action::{Action, Command, Run, Time};
 use crate::store::Store;
 use crate::store::base::prefs::Tab as PanelTab;
 use crate::store::fixture::browser::{Browser, Tab};
-use crate::view_model::main_pane::MainPaneVm;
+use crate::view_model::page::main_pane::MainPaneVm;
 use crate::view_model::{self as vm, rich_text::plain};
 use diagram::PaneSize;
 
@@ -61,7 +61,7 @@ fn seen(store: &Store) -> Vec<(&'static str, String)> {
     let (scene, screen) = (store.scene(), store.screen());
     let told = vm::narration::narration(scene, screen, &store.playback, &store.selection);
     let words = told.cause.iter().chain([&told.headline, &told.explanation]).chain(&told.after);
-    let picture = match vm::main_pane::main_pane(store, PaneSize::new(903.0, 596.0)) {
+    let picture = match vm::page::main_pane::main_pane(store, PaneSize::new(903.0, 596.0)) {
         MainPaneVm::Lanes(lanes) => format!("{:#?}", Vec::from_iter(lanes.drawings())),
         MainPaneVm::Network(network) => format!("{:#?}", (&network.ground, &network.labels)),
     };

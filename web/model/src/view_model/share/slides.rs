@@ -19,9 +19,9 @@ use crate::view_model::labels::Choice;
 use crate::view_model::lecture::TitleSlideVm;
 use crate::view_model::lecture::drawing::{SlideDrawingVm, slide_drawing};
 use crate::view_model::log_diagram::context;
-use crate::view_model::main_pane::{MainPaneVm, main_pane};
 use crate::view_model::menu::{script, settings};
 use crate::view_model::narration;
+use crate::view_model::page::main_pane::{MainPaneVm, main_pane};
 use crate::view_model::playback::timeline::{TimelineVm, timeline, tracks};
 use crate::view_model::rich_text::plain;
 use caption::Caption;
@@ -262,8 +262,8 @@ fn picture(store: &Store, number: usize, text: &[Paragraph], room: Size) -> Slid
     }
 }
 
-/// Lays out the text above the slide's drawing. As on the screen, a card has the network only if its
-/// text leaves room.
+/// Lays out the text above the slide's drawing. As on the screen, a card has the network only if
+/// its text leaves room.
 fn text_and_drawing(
     store: &Store,
     text: &[Paragraph],

@@ -1,13 +1,13 @@
 //! The diagram in the main pane, and the switch that chooses it.
 
-use super::labels::Choice;
-use super::log_diagram::{context, log_diagram};
-use super::network::drawing::network_of_size;
 use crate::action::Select;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::screen::network::NetworkPlace;
 use crate::subject::Diagram;
+use crate::view_model::labels::Choice;
+use crate::view_model::log_diagram::{context, log_diagram};
+use crate::view_model::network::drawing::network_of_size;
 use diagram::{DiagramVm, NetworkVm, PaneSize};
 use std::rc::Rc;
 

@@ -8,7 +8,7 @@ use crate::components::widgets::props::Props;
 use crate::components::widgets::segmented_control::segmented_control;
 use model::i18n::{Locale, keys};
 use model::view_model::labels::Choice;
-use model::view_model::main_pane::MainPaneVm;
+use model::view_model::page::main_pane::MainPaneVm;
 use yew::prelude::*;
 
 /// Renders a diagram that takes no input.
