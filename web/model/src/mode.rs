@@ -22,7 +22,7 @@ mod time;
 
 pub use actions::ActionOffers;
 pub use lecture::{LectureOffers, SlideListPlace};
-pub use page::{PageLayout, PageOffers, PresentedNetwork, SourceLayout, Tabs};
+pub use page::{PageLayout, PageOffers, PresentedNetwork, SourceLayout, SwitchForm, Tabs};
 pub use panels::{PanelOffers, PanelSet};
 pub use size::{Measures, PageSize};
 pub use study::{GoalActions, StudyOffers};

@@ -151,7 +151,6 @@ impl Layout<'_> {
             "raftglass",
             self.has_slide_column().then_some("has-slide-column"),
             self.has_top_bar().then_some("has-top-bar"),
-            self.has_diagram_bar().then_some("has-diagram-bar"),
             (self.network_place == Some(NetworkPlace::Main)).then_some("shows-network"),
             view.prefs.large_text.then_some("big"),
             self.has_card_below().then_some("card-below"),
@@ -210,7 +209,7 @@ impl Layout<'_> {
             PageLayout::Embed => self.embedded(),
             PageLayout::Full => html! {
                 <>
-                    { memo(self.props(view_model::page::header::header(self.store.scene(), &self.store.study, &self.store.view)), header::header) }
+                    { self.header() }
                     if self.store.view.panel == Some(Panel::Library) {
                         { self.library() }
                     } else {
@@ -220,6 +219,13 @@ impl Layout<'_> {
                 </>
             },
         }
+    }
+
+    fn header(&self) -> Html {
+        let store = self.store;
+        let vm = view_model::page::header::header(store.scene(), &store.study, &store.view);
+        let switch = self.switch_of_row();
+        memo((self.props(vm), switch), |(props, switch)| header::header(props, switch.as_ref()))
     }
 
     /// Renders the logs and the side panel.
@@ -308,7 +314,6 @@ impl Layout<'_> {
             <section {class} aria-label={self.store.text(keys::APP_LOGS)}>
                 if has_toolbar { { self.toolbar() } }
                 { self.impossible_logs_warning() }
-                { self.diagram_bar() }
                 { self.main_pane() }
                 { self.node_actions() }
                 { self.pane_under_diagram() }

@@ -10,7 +10,8 @@ const inks = new Map();
 
 /** Waits until the layout has been the same for two frames. */
 async function settle() {
-  const layout = () => `${find('.logs-pane').clientHeight} ${find('.logs').innerHTML.length} ${find('.logs').offsetHeight}`;
+  const diagram = () => find('.logs, .logs-pane > .ring');
+  const layout = () => `${find('.logs-pane').clientHeight} ${diagram().innerHTML.length} ${diagram().offsetHeight}`;
   for (let same = 0, before; same < 2; ) {
     await frame();
     const now = layout();
@@ -93,7 +94,7 @@ function measure() {
   return {
     questionFault: questionFault(),
     hidesLastLine: hidesLastLine(),
-    texts: all('.logs svg text').map(glyphs),
+    texts: all('.logs svg text, .logs-pane > .ring text').map(glyphs),
     slideFault: slideFault(),
     unreachable: buttons.filter((it) => !isOnPage(it)).map((it) => it.textContent),
   };

@@ -1,6 +1,7 @@
 //! Chooses a diagram and its focus, and opens thin lines.
 
 use crate::app::App;
+use crate::frames::FIND;
 use e2e::{Result, Size};
 
 const THIN_LINES: &str = "document.querySelectorAll('.lane.is-thin').length";
@@ -19,6 +20,23 @@ async fn a_click_or_a_digit_opens_a_thin_line() -> Result {
     app.finish().await
 }
 
+/// Chooses the diagram with this number, in whichever form the switch has.
+async fn choose(app: &App, number: usize) -> Result {
+    if app.page.count("select[data-name=diagram]").await? == 1 {
+        let list = "const list = root.querySelector('[data-name=diagram]');";
+        let change = "list.dispatchEvent(new Event('change', { bubbles: true, composed: true }));";
+        return app
+            .page
+            .js(&format!("{FIND} {list} list.value = {number} - 1; {change}"))
+            .await
+            .map(drop);
+    }
+    if app.page.count("[data-name=diagram]").await? == 0 {
+        app.click("more").await?;
+    }
+    app.click_css(&format!("[data-name=diagram] > button:nth-child({number})")).await.map(drop)
+}
+
 #[tokio::test]
 async fn the_switch_shows_each_diagram_in_the_app_a_presentation_an_embed_and_on_a_phone() -> Result
 {
@@ -32,11 +50,9 @@ async fn the_switch_shows_each_diagram_in_the_app_a_presentation_an_embed_and_on
         app.page.resize(size).await?;
         app.visit(&format!("{page}scenario=figure-7")).await?;
         for (number, drawn) in [(2, ".disk"), (3, "[data-lane='1']"), (4, ".ring"), (1, ".lane")] {
-            let button = format!("[data-name=diagram] > button:nth-child({number})");
-            app.click_css(&button).await?;
-            app.page.wait_for_element(&format!("{button}[aria-pressed=true]")).await?;
+            choose(&app, number).await?;
             app.page.wait_for_element(&format!(".logs-pane {drawn}")).await?;
-            app.page.expect("document.querySelectorAll('.ring').length <= 1", true).await?;
+            assert!(app.page.count(".ring").await? <= 1, "{page} {number}");
             app.expect_accessible().await?;
         }
     }

@@ -67,8 +67,8 @@ async fn a_lesson_on_a_slide_of_another_deck_has_large_text() -> Result {
     let url = "embed.html?lesson=01&theme=projector&controls=mini";
     let app = App::open_page(Size::new(960, 580), url).await?;
     expect_in_view(&app.page, ".card-text > p:last-of-type").await?;
-    let size = "parseFloat(getComputedStyle(document.querySelector('.card-text')).fontSize)";
-    app.page.until(&format!("{size} >= 20")).await?;
+    let size = "parseFloat(getComputedStyle(find('.card-text')).fontSize)";
+    crate::frames::until(&app, &format!("{size} >= 20")).await?;
     app.finish().await
 }
 

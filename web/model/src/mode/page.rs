@@ -36,6 +36,16 @@ pub enum PresentedNetwork {
     OnRequest,
 }
 
+/// The form of the switch between the diagrams. It shares a row with other controls, so that it
+/// takes no height from the diagram.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SwitchForm {
+    Buttons,
+    List,
+    /// No row has room for it, so its buttons are in the panel of *More*.
+    UnderMore,
+}
+
 /// Where the source is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SourceLayout {
@@ -90,8 +100,8 @@ pub struct PageOffers {
     pub has_explanation: bool,
     /// Whether a presentation has the toolbar and the controls of free play.
     pub has_top_bar: bool,
-    /// Whether that toolbar has a button for each diagram, and not a list of them.
-    pub has_wide_switch: bool,
+    /// `None` if the user cannot choose the diagram.
+    pub switch: Option<SwitchForm>,
     /// Whether the narration has room for a lettered line about each part of a backoff.
     pub has_lettered_backoff: bool,
     /// Whether the side panel can be resized.
@@ -158,7 +168,7 @@ impl PageOffers {
                 && options.shows(Pane::Explain)
                 && options.controls != Controls::Mini,
             has_top_bar: mode.presents_free_play(),
-            has_wide_switch: size.fits(Part::SwitchInToolbar),
+            switch: actions.chooses_diagram.then(|| switch_form(mode)),
             has_lettered_backoff: surface == Surface::App && !size.is_small(),
             has_splitter: !size.is_small(),
             scrolls_to_changes: size.has_one_column(),
@@ -184,6 +194,16 @@ fn layout(mode: &Mode) -> PageLayout {
         _ if mode.slide == Some(Slide::Title) => PageLayout::TitleSlide,
         Surface::Presentation | Surface::EmbeddedPresentation => PageLayout::Presentation,
         Surface::Embed => PageLayout::Embed,
+    }
+}
+
+fn switch_form(mode: &Mode) -> SwitchForm {
+    if mode.size.has_one_column() {
+        SwitchForm::UnderMore
+    } else if mode.size.fits(Part::SwitchButtons) && !mode.surface.is_embedded() {
+        SwitchForm::Buttons
+    } else {
+        SwitchForm::List
     }
 }
 

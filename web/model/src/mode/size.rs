@@ -38,8 +38,8 @@ pub(super) enum SizeClass {
 #[derive(Clone, Copy)]
 pub(super) enum Part {
     WideSpacing,
-    /// The buttons of the four diagrams in the toolbar of a presentation.
-    SwitchInToolbar,
+    /// The buttons of the four diagrams in the header, or in the toolbar of a presentation.
+    SwitchButtons,
     NetworkBesideLogs,
     SourceBesideDiagram,
     /// A presentation or an embed beside the slide list.
@@ -138,7 +138,7 @@ impl PageSize {
         let is_short = self.class == SizeClass::Short;
         match part {
             Part::WideSpacing => page.width > 1100.0,
-            Part::SwitchInToolbar => page.width / type_scale >= 1270.0,
+            Part::SwitchButtons => page.width / type_scale >= 1270.0,
             Part::NetworkBesideLogs => page.width >= 740.0,
             Part::SourceBesideDiagram => page.width >= 1000.0 && !is_short,
             Part::SlideBesideList => page.width >= 1000.0 && !self.is_small(),

@@ -25,7 +25,7 @@ impl Layout<'_> {
 
     /// Renders the logs and the pane as one column, for the layouts that have no sheet.
     pub(super) fn diagram_column(&self) -> Html {
-        html! { <div class="diagram-column">{ self.diagram_bar() }{ self.main_pane() }{ self.network_in(NetworkPlace::UnderLogs) }{ self.pane_under_diagram() }</div> }
+        html! { <div class="diagram-column">{ self.main_pane() }{ self.network_in(NetworkPlace::UnderLogs) }{ self.pane_under_diagram() }</div> }
     }
 
     fn card_pane(&self) -> Html {

@@ -138,6 +138,7 @@ impl Layout<'_> {
                 if has_timeline { { self.embedded_timeline() } }
                 if time.has_embedded_controls {
                     <span class="open-full-page">
+                        { self.switch(self.switch_of_row()) }
                         if self.card.is_none() && !self.has_sentence() { { for self.sentence_button() } }
                         if self.has_undo_in_footer() { { self.undo() } }
                         if let Some(is_enabled) = can_reset { { memo(self.props(is_enabled), undo::reset) } }

@@ -1,4 +1,4 @@
-//! The main pane with the chosen diagram, and the bar of the switch above it.
+//! The main pane with the chosen diagram, and the switch that chooses it.
 
 use super::Layout;
 use crate::components::inspect::inside;
@@ -12,27 +12,33 @@ use crate::components::widgets::focus::RevealLane;
 use crate::components::widgets::measured::Measured;
 use crate::components::widgets::memo::memo;
 use diagram::DiagramVm;
+use model::mode::SwitchForm;
 use model::store::screen::sizes::MeasuredPane;
 use model::view_model as vm;
 use model::view_model::inspect::inside::InsideVm;
 use model::view_model::inspect::progress::states::told_follower;
-use model::view_model::page::main_pane::MainPaneVm;
+use model::view_model::page::main_pane::{MainPaneVm, SwitchVm};
 use std::rc::Rc;
 use yew::prelude::*;
 
 impl Layout<'_> {
-    /// Renders the switch, unless a presentation has it in its toolbar. The result is always one
-    /// node, or Yew would rebuild the diagram.
-    pub(super) fn diagram_bar(&self) -> Html {
-        html! {
-            if self.has_diagram_bar() {
-                <div class="diagram-bar">{ memo(self.props(vm::page::main_pane::switch(self.store)), main_pane::switch) }</div>
-            }
-        }
+    pub(super) fn switch_under_more(&self) -> Option<SwitchVm> {
+        vm::page::main_pane::switch(self.store).filter(|it| it.form == SwitchForm::UnderMore)
     }
 
-    pub(super) fn has_diagram_bar(&self) -> bool {
-        self.offers.actions.chooses_diagram && !self.offers.page.has_top_bar
+    /// Returns the switch of the header, of a presentation's toolbar or of an embed's footer.
+    pub(super) fn switch_of_row(&self) -> Option<SwitchVm> {
+        let vm = vm::page::main_pane::switch(self.store);
+        let mut vm = vm.filter(|it| it.form != SwitchForm::UnderMore)?;
+        // The button of the chart needs the room.
+        if vm.form == SwitchForm::Buttons && self.has_chart_toggle() {
+            vm.form = SwitchForm::List;
+        }
+        Some(vm)
+    }
+
+    pub(super) fn switch(&self, vm: Option<SwitchVm>) -> Html {
+        html! { if let Some(vm) = vm { { memo(self.props(vm), main_pane::switch) } } }
     }
 
     pub(super) fn main_pane(&self) -> Html {

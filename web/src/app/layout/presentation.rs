@@ -8,7 +8,6 @@ use crate::components::learn::lesson::LessonCard;
 use crate::components::lecture::presenter_controls::PresenterControls;
 use crate::components::narration;
 use crate::components::page::header::{node_count, view_switch};
-use crate::components::page::main_pane;
 use crate::components::playback::controls::{predict_toggle, speed};
 use crate::components::widgets::button::{Button, on_click};
 use crate::components::widgets::deferred::Part;
@@ -74,18 +73,13 @@ impl Layout<'_> {
         let store = self.store;
         let header = self.props(header::header(store.scene(), &store.study, &store.view));
         let is_small = self.offers.actions.is_toolbar_tight;
-        let screen = store.screen();
-        let has_chart = screen.presents_chart()
-            || self.offers.page.keeps_tab_drawing && screen.has_steady_writes();
-        let has_room = self.offers.page.has_wide_switch && !has_chart;
-        let switch = if has_room { main_pane::switch } else { main_pane::compact_switch };
         html! {
             <div class={classes!("sheet-bar", "top-bar", is_small.then_some("is-small"))} role="group" aria-label={store.text(keys::PRESENT_CONTROLS)}>
-                { memo(self.props(view_model::page::main_pane::switch(store)), switch) }
+                { self.switch(self.switch_of_row()) }
                 { node_count(&header) }
                 { self.actions() }
                 { for self.predict() }
-                if has_chart { { self.chart_toggle() } }
+                if self.has_chart_toggle() { { self.chart_toggle() } }
                 { view_switch(&header) }
                 { self.exit().render(self.dispatch) }
             </div>
@@ -108,6 +102,11 @@ impl Layout<'_> {
                 }
             </div>
         }
+    }
+
+    pub(super) fn has_chart_toggle(&self) -> bool {
+        let screen = self.store.screen();
+        screen.presents_chart() || self.offers.page.keeps_tab_drawing && screen.has_steady_writes()
     }
 
     /// Renders the button that shows and hides the chart.

@@ -62,6 +62,7 @@ impl Layout<'_> {
             Button::new("legend", store.text(keys::MARKS_ALL), "L", View::Open(Panel::Legend));
         html! {
             <div class="deeds log-tools">
+                { self.switch(self.switch_under_more()) }
                 { for edit }{ legend.render(self.dispatch) }
                 if let Some(vm) = vm::toolbar::steady_writes::switches(store.scene()) { { steady_writes::switches(&vm, self.locale, self.dispatch) } }
                 if let Some(label) = vm::toolbar::steady_writes::skip_label(store.scene(), &store.playback) { { steady_writes::skip(label, self.dispatch) } }

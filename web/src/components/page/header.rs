@@ -1,5 +1,6 @@
 //! The page header: the logo, the title of the open lesson or scenario, and navigation buttons.
 
+use super::main_pane;
 use super::notices::notices;
 use crate::components::widgets::button::on_click;
 use crate::components::widgets::picker::{Picker, picker};
@@ -8,11 +9,12 @@ use crate::components::widgets::segmented_control::segmented_control;
 use model::action::{Panel, Run, Study, View};
 use model::i18n::{Key, Locale, keys};
 use model::view_model::page::header::HeaderVm;
+use model::view_model::page::main_pane::SwitchVm;
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// Renders the header.
-pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
+pub(crate) fn header(props: &Props<HeaderVm>, switch: Option<&SwitchVm>) -> Html {
     let Props { vm, dispatch, .. } = props;
     let panel_button = |name: &'static str, key: Key, panel: Panel| {
         let is_open = vm.open_panel == Some(panel);
@@ -22,7 +24,7 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
     };
     let title_is_size = vm.nodes.iter().flat_map(|it| &it.choices).any(|it| it.selected);
     html! {
-        <header class="header">
+        <header class={classes!("header", switch.map(|_| "has-switch"))}>
             if vm.leads_to_site {
                 <button type="button" class="logo" data-name="home-page" title={props.text(keys::HEADER_FRESH)} onclick={on_click(dispatch, Run::Reset)}>
                     { logo() }<span>{ props.text(keys::APP_NAME) }</span>
@@ -39,6 +41,7 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
             { disabled_rules_warning(vm.disabled_rules_warning.as_deref(), props.locale) }
             { notices(&props.with_vm(&Rc::new(vm.notices.clone()))) }
             <nav aria-label={props.text(keys::HEADER_LABEL)}>
+                if let Some(switch) = switch { { main_pane::switch(&props.with_vm(&Rc::new(switch.clone()))) } }
                 { view_switch(props) }
                 if vm.leads_to_site {
                     if let Some(leave) = vm.leave {

@@ -7,8 +7,8 @@ use crate::components::widgets::picker::{Picker, picker};
 use crate::components::widgets::props::Props;
 use crate::components::widgets::segmented_control::segmented_control;
 use model::i18n::{Locale, keys};
-use model::view_model::labels::Choice;
-use model::view_model::page::main_pane::MainPaneVm;
+use model::mode::SwitchForm;
+use model::view_model::page::main_pane::{MainPaneVm, SwitchVm};
 use yew::prelude::*;
 
 /// Renders a diagram that takes no input.
@@ -22,13 +22,15 @@ pub(crate) fn still(vm: &MainPaneVm, locale: Locale) -> Html {
     }
 }
 
-/// Renders the switch with a button for each diagram.
-pub(crate) fn switch(props: &Props<Vec<Choice>>) -> Html {
-    segmented_control("diagram", props.text(keys::DIAGRAM_LABEL), &props.vm, &props.dispatch)
-}
-
-/// Renders the switch as a list, for a toolbar that has no room for the buttons.
-pub(crate) fn compact_switch(props: &Props<Vec<Choice>>) -> Html {
-    let list = Picker::new("diagram", props.text(keys::DIAGRAM_LABEL), &props.vm, &props.dispatch);
-    picker(Picker { is_label_hidden: true, ..list })
+pub(crate) fn switch(props: &Props<SwitchVm>) -> Html {
+    let (label, choices) = (props.text(keys::DIAGRAM_LABEL), &props.vm.choices);
+    match props.vm.form {
+        SwitchForm::Buttons | SwitchForm::UnderMore => {
+            segmented_control("diagram", label, choices, &props.dispatch)
+        }
+        SwitchForm::List => {
+            let list = Picker::new("diagram", label, choices, &props.dispatch);
+            picker(Picker { is_label_hidden: true, ..list })
+        }
+    }
 }

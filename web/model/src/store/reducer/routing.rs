@@ -1,6 +1,6 @@
 //! Passes each action to the part of the store that handles it.
 
-use crate::action::{Action, Command, Lecture, Panel, View};
+use crate::action::{Action, Command, Lecture, Panel, Select, View};
 use crate::store::Store;
 use crate::store::lectures::SlideMove;
 
@@ -36,7 +36,8 @@ impl Store {
             Some(SlideMove::Stay) => return,
             None => {}
         }
-        if matches!(action, Action::Client(_) | Action::Command(_))
+        let is_diagram = matches!(action, Action::Select(Select::Diagram(_)));
+        if (is_diagram || matches!(action, Action::Client(_) | Action::Command(_)))
             && self.offers().actions.closes_more
         {
             self.view.panel.take_if(|panel| *panel == Panel::Node);

@@ -1,7 +1,8 @@
 //! The diagram in the main pane, and the switch that chooses it.
 
-use crate::action::Select;
+use crate::action::{Panel, Select};
 use crate::i18n::keys;
+use crate::mode::{SourceLayout, SwitchForm};
 use crate::store::Store;
 use crate::store::screen::network::NetworkPlace;
 use crate::subject::Diagram;
@@ -36,11 +37,19 @@ pub fn main_pane(store: &Store, size: PaneSize) -> MainPaneVm {
     }
 }
 
-/// Returns the choices of the switch. There are none if the user cannot choose the diagram.
-pub fn switch(store: &Store) -> Vec<Choice> {
+/// The switch between the diagrams.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SwitchVm {
+    pub form: SwitchForm,
+    pub choices: Vec<Choice>,
+}
+
+/// Returns `None` if the user cannot choose the diagram, or if something else fills the page.
+pub fn switch(store: &Store) -> Option<SwitchVm> {
     let screen = store.screen();
-    if !screen.offers.actions.chooses_diagram {
-        return Vec::new();
+    let has_source = screen.source_layout().is_some_and(|it| it != SourceLayout::Below);
+    if has_source || screen.panel() == Some(Panel::Library) || store.study.shows_title_slide() {
+        return None;
     }
     let shown = screen.diagram().diagram;
     let choice = |diagram| Choice {
@@ -53,7 +62,8 @@ pub fn switch(store: &Store) -> Vec<Choice> {
         selected: diagram == shown,
         action: Select::Diagram(diagram).into(),
     };
-    screen.offered_diagrams().into_iter().map(choice).collect()
+    let choices = screen.offered_diagrams().into_iter().map(choice).collect();
+    Some(SwitchVm { form: screen.offers.page.switch?, choices })
 }
 
 /// How clicks on the lanes change the focus.
