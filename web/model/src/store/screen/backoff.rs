@@ -1,5 +1,9 @@
 //! The backoff and the probe that the Backoff diagram shows.
 
+mod words;
+
+pub(crate) use words::Teller;
+
 use super::Screen;
 use crate::store::run::playback::Playback;
 use crate::store::study::lesson::Lesson;

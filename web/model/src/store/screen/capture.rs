@@ -1,5 +1,6 @@
 //! Turns what is on screen into slides.
 use super::Screen;
+use super::backoff::Teller;
 use crate::action::Addition;
 use crate::i18n::Locale;
 use crate::mode::Tabs;
@@ -78,6 +79,11 @@ impl Screen<'_> {
         let (caption, paragraphs) = match (card, mark) {
             (Some(card), _) if !self.study.shows_what_if(self.run) => {
                 (card.title.clone(), Vec::new())
+            }
+            _ if let Some(shown) = self.stepped_backoff() => {
+                let teller = Teller(self.probes(&shown));
+                let (headline, rule) = teller.headline_and_rule();
+                (narration::rich_text::plain(&headline), vec![teller.say(rule, &[])])
             }
             (_, Some((_, caption))) => (self.one_line(caption), vec![step.render_report(locale)]),
             _ => match self.conclusion(playback, &step) {

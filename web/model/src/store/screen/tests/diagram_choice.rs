@@ -125,6 +125,16 @@ fn each_slide_brings_back_its_own_diagram() {
 }
 
 #[test]
+fn a_slide_of_backoff_has_the_sentence_about_its_probes() {
+    let mut tab = open("scenario=figure-7&diagram=backoff&focus-nodes=7");
+    tab.act(Lecture::Add(Addition::Screen));
+    let show = tab.store.view.notices.list().last().and_then(|notice| notice.offer.clone());
+    tab.act(show.expect("the notice offers to show the slide").action);
+    let title = vm::learn::lesson::card(&tab.store).expect("the slide has a card").title;
+    assert!(title.contains("n7 rejects 1 probe") && title.contains("but 7"), "{title}");
+}
+
+#[test]
 fn a_released_slide_with_three_rows_opens_in_storage() {
     let read = DiagramChoice::read(Lines("since 4\nopened 1 3")).unwrap();
     assert_eq!((read.diagram, read.focus), (Diagram::Storage, vec![1, 3]));
