@@ -10,11 +10,15 @@ use wasm_encoder::{
 };
 use wasmparser::{CodeSectionReader, FunctionSectionReader, Parser, Payload, TypeRef};
 
-use crate::similar_order::{self, Features};
+use crate::{
+    similar_order::{self, Features},
+    uniform_frames,
+};
 
-/// Returns `module` without duplicate functions, and with similar functions next to each other.
+/// Returns `module` with uniform frames, without duplicate functions, and with similar functions
+/// next to each other.
 pub(crate) fn rewrite(module: &[u8]) -> Result<Vec<u8>> {
-    let mut module = module.to_vec();
+    let mut module = uniform_frames::rewrite(module)?;
     // Merging two functions can make their callers identical too.
     while let Some(merged) = merge_identical(&module)? {
         module = merged;

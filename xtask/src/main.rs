@@ -31,6 +31,7 @@ mod test_output;
 #[cfg(test)]
 mod tidy;
 mod trunk;
+mod uniform_frames;
 mod workspace;
 
 use std::{env, process::ExitCode};
