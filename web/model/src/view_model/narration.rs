@@ -247,7 +247,7 @@ fn invites_fault(scene: Scene) -> bool {
 /// Returns the scenario's introduction at its first mark, because Learn opens it there.
 fn premise(scene: Scene, position: usize) -> Option<RichText> {
     let first = scene.run.marks().next()?.position;
-    let text = crate::view_model::menu::script::caption(scene, 0)?;
+    let text = crate::view_model::menu::script::introduction(scene)?;
     (position == first && scene.run.origin.telling.is_touring).then(|| vec![Segment::Plain(text)])
 }
 

@@ -111,12 +111,17 @@ pub(crate) fn caption(scene: Scene, position: usize) -> Option<String> {
     let run = scene.run;
     if run.can_start_tour() {
         output(scene)?;
-        return run.setup.notes.caption_at(0).map(|caption| caption_text(scene, caption));
+        return introduction(scene);
     }
     if position == 0 || run.lab().is_script() {
         return Some(output(scene)?.caption).filter(|caption| !caption.is_empty());
     }
     Some(caption_text(scene, run.caption_at(position)?))
+}
+
+/// Returns the caption of the whole scenario.
+pub(crate) fn introduction(scene: Scene) -> Option<String> {
+    Some(caption_text(scene, scene.run.setup.notes.caption_at(0)?))
 }
 
 /// Returns the caption that describes the mark at `position`.
