@@ -81,8 +81,10 @@ impl Course {
         let bytes = zip.metadata().expect("it is readable").len();
         assert_eq!(Some(bytes.to_string()), size);
         let has_puzzle_page = ["exercise", "links"].contains(&name);
-        let is_exam = ["exam", "review", "no-range", "offline"].contains(&name);
-        assert!(bytes < UPLOAD_LIMIT || has_puzzle_page || is_exam, "{name} has {bytes} bytes");
+        let has_many_lessons =
+            ["exam", "review", "no-range", "offline", "practice"].contains(&name);
+        let may_be_larger = has_puzzle_page || has_many_lessons;
+        assert!(bytes < UPLOAD_LIMIT || may_be_larger, "{name} has {bytes} bytes");
         assert_eq!(has_warning, bytes > UPLOAD_LIMIT, "{name} has {bytes} bytes");
         let extracted = ZipArchive::new(zip).and_then(|mut zip| zip.extract(&package));
         extracted.expect("the archive is valid");

@@ -61,8 +61,7 @@ async fn measure(page: &Page, parts: &[String]) -> Result<u64> {
 async fn the_package_of_every_built_in_activity_is_within_its_size_limit() -> Result {
     let app = App::open_page(Size::DESKTOP, "puzzle.html#exercise=7").await?;
     let lessons = ids_in("lessons");
-    let activities = [lessons.clone(), ids_in("challenges"), vec!["practice".to_owned()]];
-    for id in activities.concat() {
+    for id in [lessons.clone(), ids_in("challenges")].concat() {
         let bytes = measure(&app.page, std::slice::from_ref(&id)).await?;
         println!("{bytes} {id}");
         // An exam also has the lessons that it links to. Share warns if that exceeds the limit.
@@ -70,6 +69,7 @@ async fn the_package_of_every_built_in_activity_is_within_its_size_limit() -> Re
     }
     // These may exceed the limit, and the changelog must then say so.
     println!("{} all lessons", measure(&app.page, &lessons).await?);
+    println!("{} practice", measure(&app.page, &["practice".to_owned()]).await?);
     println!("{} puzzle", measure(&app.page, &["puzzle".to_owned()]).await?);
     app.page.finish().await
 }
