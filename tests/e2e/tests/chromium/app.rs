@@ -44,6 +44,7 @@ impl Lane {
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub(crate) struct View {
     pub(crate) lanes: Vec<Lane>,
+    has_network_diagram: bool,
     /// The text or value of every visible element that has a `data-name`.
     #[serde(rename = "parts")]
     pub(crate) elements: BTreeMap<String, String>,
@@ -133,7 +134,10 @@ impl App {
             format!("?locale=en&{}", query.trim_start_matches('?'))
         };
         self.page.visit(&self.site.url(&query)).await?;
-        self.until(|view| !view.lanes.is_empty() || view.has("inside-drawing")).await.map(drop)
+        let has_picture = |view: &View| {
+            !view.lanes.is_empty() || view.has_network_diagram || view.has("inside-drawing")
+        };
+        self.until(has_picture).await.map(drop)
     }
 
     /// Returns what the page shows now.

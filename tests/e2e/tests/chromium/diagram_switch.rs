@@ -20,9 +20,14 @@ async fn a_click_or_a_digit_opens_a_thin_line() -> Result {
     app.finish().await
 }
 
+/// Counts the matching elements of the app or of an embed.
+async fn count(app: &App, css: &str) -> Result<usize> {
+    app.page.read(&format!("{FIND} return root.querySelectorAll({css:?}).length;")).await
+}
+
 /// Chooses the diagram with this number, in whichever form the switch has.
 async fn choose(app: &App, number: usize) -> Result {
-    if app.page.count("select[data-name=diagram]").await? == 1 {
+    if count(app, "select[data-name=diagram]").await? == 1 {
         let list = "const list = root.querySelector('[data-name=diagram]');";
         let change = "list.dispatchEvent(new Event('change', { bubbles: true, composed: true }));";
         return app
@@ -31,7 +36,7 @@ async fn choose(app: &App, number: usize) -> Result {
             .await
             .map(drop);
     }
-    if app.page.count("[data-name=diagram]").await? == 0 {
+    if count(app, "[data-name=diagram]").await? == 0 {
         app.click("more").await?;
     }
     app.click_css(&format!("[data-name=diagram] > button:nth-child({number})")).await.map(drop)
@@ -48,11 +53,12 @@ async fn the_switch_shows_each_diagram_in_the_app_a_presentation_an_embed_and_on
         (Size::new(390, 664), "?"),
     ] {
         app.page.resize(size).await?;
-        app.visit(&format!("{page}scenario=figure-7")).await?;
+        app.visit(&format!("{page}scenario=figure-7&locale=en")).await?;
         for (number, drawn) in [(2, ".disk"), (3, "[data-lane='1']"), (4, ".ring"), (1, ".lane")] {
             choose(&app, number).await?;
-            app.page.wait_for_element(&format!(".logs-pane {drawn}")).await?;
-            assert!(app.page.count(".ring").await? <= 1, "{page} {number}");
+            let is_drawn = format!("(() => {{ {FIND} return !!find(`.logs-pane {drawn}`); }})()");
+            app.page.until(&is_drawn).await?;
+            assert!(count(&app, ".ring").await? <= 1, "{page} {number}");
             app.expect_accessible().await?;
         }
     }

@@ -18,6 +18,7 @@ const lanes = [...root.querySelectorAll('.lane')].map((lane, at) => ({
 const named = [...root.querySelectorAll('[data-name]')].filter((part) => part.checkVisibility());
 return {
   lanes,
+  has_network_diagram: root.querySelector('.logs-pane .ring') !== null,
   parts: Object.fromEntries(named.reverse().map((part) => [part.dataset.name, part.matches('input, select, textarea') ? part.value : text(part)])),
   notices: [...root.querySelectorAll('[data-name=notice] > span')].map(text),
 };

@@ -250,7 +250,7 @@ async fn the_library_groups_scenarios_by_topic() -> Result {
     let app = App::open(Size::DESKTOP, "?").await?;
     app.click("learn").await?;
     assert_eq!(app.page.count(".topic").await?, 11);
-    assert_eq!(app.page.count("[data-scenario]").await?, 59);
+    assert_eq!(app.page.count("[data-scenario]").await?, 61);
     app.click_css(".topic summary").await?;
     app.expect_accessible().await?;
     app.click_css("[data-scenario='split-vote']").await?;

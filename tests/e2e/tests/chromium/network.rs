@@ -108,9 +108,9 @@ async fn a_presentation_remembers_the_network_and_draws_it_once_in_large_type() 
 }
 
 #[tokio::test]
-async fn a_card_of_the_lesson_on_elections_has_the_network_beside_its_logs() -> Result {
+async fn a_card_of_the_lesson_on_elections_shows_the_network_diagram() -> Result {
     let app = App::open(LAPTOP, "?lesson=02-an-election&mark=asks").await?;
-    app.wait_for_label(".is-on-card .message-chip", "vote?").await?;
+    app.wait_for_label(".logs-pane .message-chip", "vote?").await?;
     app.expect_accessible().await?;
     app.finish().await
 }

@@ -96,7 +96,7 @@ async fn the_library_imports_exported_progress() -> Result {
     app.wait_for_notice("imported work").await?;
     app.page.reload().await?;
     app.click("learn").await?;
-    app.wait_for_text("library", "25 lessons done").await?;
+    app.wait_for_text("library", "26 lessons done").await?;
     app.expect_accessible().await?;
     app.finish().await
 }

@@ -62,7 +62,9 @@ async fn one_click_follows_the_proposal_until_it_is_applied() -> Result {
         assert_eq!(lane.entry_style("x=1"), Some(EntryStyle::Stored));
         assert_eq!((lane.committed, lane.applied), (7, 7));
     }
-    assert_eq!(after.lane(3), before.lane(3), "n3 is still partitioned");
+    assert_eq!(after.lane(3).entries, before.lane(3).entries);
+    assert_eq!((after.lane(3).committed, after.lane(3).applied), (2, 2));
+    assert_eq!(after.lane(3).role, "Follower, partitioned, term 2");
     app.finish().await
 }
 

@@ -27,7 +27,7 @@ fn notices(tab: &Tab) -> String {
 
 #[test]
 fn the_options_take_the_focus_as_people_type_it() {
-    for focus in ["1,3", "n1,n3", "1%203", "1,3,3,"] {
+    for focus in ["1,3", "n1,n3", "1 3", "1,3,3,"] {
         let tab = open(&format!("nodes=5&diagram=Logs&focus-nodes={focus}"));
         assert_eq!(shown(&tab), (Diagram::Logs, vec![1, 3]), "{focus}");
         assert_eq!(full_lanes(&tab), [1, 3], "{focus}");

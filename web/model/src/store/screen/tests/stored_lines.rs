@@ -36,8 +36,9 @@ fn the_names_of_the_lines_stay_the_same() {
         demonstration-steps 49 93
         undo main 49 main 51 0 demonstration
         selected 1
+        selected-by-user true
         diagram storage
-        focus-nodes 1
+        focus-nodes 2 1
         tab network
         period 100 200
         key-steps false
@@ -45,7 +46,6 @@ fn the_names_of_the_lines_stay_the_same() {
         undo main 93 main 94 0 isolation 3
         random-faults true
         selected 3
-        selected-by-user true
         acted true"#]]
     .assert_eq(&lines.join("\n"));
 }

@@ -220,7 +220,8 @@ fn under_predict_a_backoff_appears_only_after_its_questions() {
     let mut asked = 0;
     for _ in 0..400 {
         let is_repaired = store.run.node(3).unwrap().log.last_term > 2;
-        assert!(is_repaired || follower(&store).is_none(), "at {}", store.position());
+        let is_shown = store.screen().shown_backoff().is_some();
+        assert!(is_repaired || !is_shown, "at {}", store.position());
         match store.shown_question() {
             Some(card) if card.reply.is_none() => {
                 assert_eq!(store.screen().diagram().diagram, Diagram::Logs);
