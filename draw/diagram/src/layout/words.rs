@@ -288,7 +288,9 @@ impl Words {
                 Slots::in_head([(roomy_x, 0), (x, 0), (roomy_x, 1), (x, 1)])
             } else {
                 let mut widths = widths.values.map(bare);
-                if is_tight && demand.digits.first_index == 1 {
+                // A focus has the height for a second line, which must not appear in mid-run.
+                let has_spare_height = demand.is_focused && !demand.is_storage;
+                if is_tight && demand.digits.first_index == 1 && !has_spare_height {
                     widths[0] -= DIGIT_WIDTH + EDGE_ROOM;
                     widths[3] -= WORD_GAP - EDGE_ROOM;
                 }
