@@ -143,6 +143,9 @@ fn compile_diagram_cue(args: &Args<'_>) -> ParseResult<Option<DiagramCue>> {
         }
     };
     let focus = args.nodes("focus-nodes");
+    for &node in &focus {
+        args.scope.check_node(args.statement.value_offset("focus-nodes", 0), node)?;
+    }
     if hidden.iter().any(|word| shown.contains(word)) {
         return Err(args.invalid("hide", "words that `show` does not have"));
     }
