@@ -41,7 +41,7 @@ fn the_puzzle_has_the_commit_indexes_and_only_the_stated_terms() {
     assert_eq!(initial_logs("cluster"), InitialLogs::Empty);
     assert_eq!(
         initial_logs(
-            "cluster nodes=4\ndisk 1 7\ndisk 1 1 2 term=2 commit=1\ndisk 2 1 \"3:x term=4\"\n\
+            "cluster nodes=4\ndisk 1 1 2 term=2 commit=1\ndisk 2 1 \"3:x term=4\"\n\
              disk 4 1 \"4:x y\" term=5\nadd-node"
         ),
         puzzle("n1: 1 2 term=2 commit=1\nn2: 1 3\nn3: -\nn4: 1 4 term=5\n")
