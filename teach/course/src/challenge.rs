@@ -255,9 +255,9 @@ mod tests {
     #[test]
     #[ignore = "takes long: cargo xtask test"]
     fn other_starts_and_forbidden_inputs_are_rejected() {
-        let other_seed = saved_script(SOLUTION).replace("seed=7", "seed=5");
-        for script in [other_seed, "cluster nodes=3 seed=7\n".to_owned()] {
-            assert_eq!(grade_script(script), Err(Rejection::DifferentStart));
+        let early_crash = "cluster nodes=3 seed=5\ncrash 1\nrun 5s\n";
+        for script in [early_crash, "cluster nodes=3 seed=7\n"] {
+            assert_eq!(grade_script(script.to_owned()), Err(Rejection::DifferentStart));
         }
         for forbidden in ["rule quorum-size off", "set prevote=true"] {
             match grade_script(saved_script(&format!("{forbidden}\n{SOLUTION}"))) {
