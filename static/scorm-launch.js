@@ -138,7 +138,7 @@ const launch = async (root, activity) => {
   const language = isChinese ? 1 : 0;
   const workLink = Object.assign(document.createElement('a'), { target: '_blank', textContent: WORK_LINK[language] });
   /**
-   * @param {keyof NOTES} name
+   * @param {keyof typeof NOTES} name
    * @param {Result} [result]
    */
   const showNote = (name, result) => {

@@ -7,8 +7,7 @@ use crate::components::widgets::picker::{Picker, picker};
 use crate::components::widgets::props::Props;
 use crate::components::widgets::segmented_control::segmented_control;
 use model::i18n::{Locale, keys};
-use model::mode::SwitchForm;
-use model::view_model::page::main_pane::{MainPaneVm, SwitchVm};
+use model::view_model::page::main_pane::{MainPaneVm, SwitchForm, SwitchVm};
 use yew::prelude::*;
 
 /// Renders a diagram that takes no input.

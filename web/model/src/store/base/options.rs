@@ -334,11 +334,8 @@ impl Options {
             }
             "packaged" => self.embed.is_packaged = parse_bool(name, value)?,
             "base" => self.base_url = value.to_owned(),
-            "keys" => match value {
-                "page" => self.is_standalone = true,
-                "inside" => self.is_standalone = false,
-                _ => return Err(invalid_choice("inside", "inside, page")),
-            },
+            "keys" if value == "page" || value == "inside" => self.is_standalone = value == "page",
+            "keys" => return Err(invalid_choice("inside", "inside, page")),
             _ => return misspelling_notice(name).map_or(Ok(()), Err),
         }
         Ok(())

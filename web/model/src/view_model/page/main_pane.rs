@@ -2,7 +2,8 @@
 
 use crate::action::{Panel, Select};
 use crate::i18n::keys;
-use crate::mode::{SourceLayout, SwitchForm};
+use crate::mode::SourceLayout;
+pub use crate::mode::SwitchForm;
 use crate::store::Store;
 use crate::store::screen::network::NetworkPlace;
 use crate::subject::Diagram;
