@@ -43,7 +43,8 @@ fn narrating_a_trace_with_many_keys_costs_linearly() {
 #[test]
 #[ignore = "takes long: cargo xtask test"]
 fn narrating_a_script_with_many_keys_costs_linearly() {
-    assert_linear(30, |keys| {
+    // A shorter log does not fill the fixed window in which a step looks for namesakes.
+    assert_linear(100, |keys| {
         let put = |key| format!("put leader k{key}=v\nrun until answered({key})\n");
         let puts: String = (1..=keys).map(put).collect();
         let timeline = narrate(&format!("cluster nodes=3\ncampaign 1\nrun until quiet\n{puts}"));
