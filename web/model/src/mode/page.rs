@@ -198,9 +198,10 @@ fn layout(mode: &Mode) -> PageLayout {
 }
 
 fn switch_form(mode: &Mode) -> SwitchForm {
-    if mode.size.has_one_column() {
+    let is_embedded = mode.surface.is_embedded();
+    if mode.size.has_one_column() || !is_embedded && !mode.size.fits(Part::SwitchList) {
         SwitchForm::UnderMore
-    } else if mode.size.fits(Part::SwitchButtons) && !mode.surface.is_embedded() {
+    } else if mode.size.fits(Part::SwitchButtons) && !is_embedded {
         SwitchForm::Buttons
     } else {
         SwitchForm::List

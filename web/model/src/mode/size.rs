@@ -40,6 +40,8 @@ pub(super) enum Part {
     WideSpacing,
     /// The buttons of the four diagrams in the header, or in the toolbar of a presentation.
     SwitchButtons,
+    /// Their list in the same place.
+    SwitchList,
     NetworkBesideLogs,
     SourceBesideDiagram,
     /// A presentation or an embed beside the slide list.
@@ -139,6 +141,7 @@ impl PageSize {
         match part {
             Part::WideSpacing => page.width > 1100.0,
             Part::SwitchButtons => page.width / type_scale >= 1270.0,
+            Part::SwitchList => page.width / type_scale >= 960.0,
             Part::NetworkBesideLogs => page.width >= 740.0,
             Part::SourceBesideDiagram => page.width >= 1000.0 && !is_short,
             Part::SlideBesideList => page.width >= 1000.0 && !self.is_small(),
