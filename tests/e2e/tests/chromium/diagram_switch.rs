@@ -59,7 +59,7 @@ async fn the_switch_shows_each_diagram_in_the_app_a_presentation_an_embed_and_on
             let is_drawn = format!("(() => {{ {FIND} return !!find(`.logs-pane {drawn}`); }})()");
             app.page.until(&is_drawn).await?;
             assert!(count(&app, ".ring").await? <= 1, "{page} {number}");
-            // axe copies the style sheets of a shadow root, which the policy of `embed.html` forbids.
+            // axe copies the styles of a shadow root, which the embed's policy forbids.
             if !page.starts_with("embed") {
                 app.expect_accessible().await?;
             }
