@@ -5,7 +5,6 @@ use crate::store::Store;
 use crate::store::base::lines::Lines;
 use crate::store::base::prefs::Depth;
 use crate::store::lectures::{Destination, Response, SlideRequest};
-use crate::store::run::demonstrations::Demonstrations;
 use crate::store::screen::choices::Choices;
 use activity::lecture::Slide;
 
@@ -64,7 +63,7 @@ impl Store {
         };
         let text = mark.picture.join("\n");
         let choices = Choices::read(Lines(&text));
-        self.run.user.demonstrations = Demonstrations::read(Lines(&text));
+        self.run.read_record_of_slide(Lines(&text));
         self.run.panels.chart_period = choices.chart_period;
         self.selection.follower = choices.selection.follower;
         self.selection.diagram = choices.selection.diagram;

@@ -2,16 +2,13 @@
 
 use crate::i18n::{args, keys};
 use crate::store::run::RunState;
-use crate::store::run::setup::Source;
 use crate::store::screen::Screen;
 use crate::view_model::Scene;
 use diagram::probes::{Follower, NoBackoff, ProbesContext};
 use diagram::{DiagramVm, PaneSize};
 use raft_core::NodeId;
 
-/// The scenario whose followers have the letters of the paper's figure.
-const FIGURE_7: &str = "figure-7";
-/// The letters of its nodes from n2 on.
+/// The letters of the nodes from n2 on, in Figure 7 of the paper.
 const LETTERS: [char; 6] = ['a', 'b', 'c', 'd', 'e', 'f'];
 
 pub(super) fn backoff_diagram(scene: Scene, screen: Screen, size: PaneSize) -> DiagramVm {
@@ -37,8 +34,8 @@ pub(super) fn backoff_diagram(scene: Scene, screen: Screen, size: PaneSize) -> D
 }
 
 fn letter(run: &RunState, node: NodeId) -> Option<char> {
-    let is_figure_7 = matches!(&run.setup.source, Source::BuiltIn(id) if id == FIGURE_7);
-    LETTERS.get((node as usize).checked_sub(2)?).copied().filter(|_| is_figure_7)
+    let letters = run.origin.telling.letters_followers.then_some(LETTERS)?;
+    letters.get((node as usize).checked_sub(2)?).copied()
 }
 
 fn no_backoff(scene: Scene, screen: Screen, focused: Option<NodeId>) -> NoBackoff {

@@ -1,9 +1,12 @@
 //! How a run was opened.
 
-use super::Setup;
 use super::opening::Opening;
+use super::{Setup, Source};
 use crate::store::run::compare::variation::Change;
 use causes::calls::SourceTarget;
+
+/// The scenario whose followers have the letters of the paper's figure.
+const FIGURE_7: &str = "figure-7";
 
 #[derive(Default)]
 pub struct Origin {
@@ -24,7 +27,11 @@ pub struct Origin {
 
 impl Origin {
     pub(crate) fn of(setup: &Setup) -> Self {
-        let telling = Telling { is_told_by_marks: setup.is_told_by_marks(), ..Telling::default() };
+        let telling = Telling {
+            is_told_by_marks: setup.is_told_by_marks(),
+            letters_followers: matches!(&setup.source, Source::BuiltIn(id) if id == FIGURE_7),
+            ..Telling::default()
+        };
         Origin { telling, ..Origin::default() }
     }
 }
@@ -36,6 +43,8 @@ pub struct Telling {
     pub is_touring: bool,
     /// Whether the run was opened to be played from mark to mark.
     pub is_told_by_marks: bool,
+    /// Whether the followers have their letters from Figure 7 of the paper.
+    pub letters_followers: bool,
     /// The rule whose story this run repeats with that rule on.
     pub varied_story: Option<cluster::rule::Rule>,
     /// The setting that Compare has changed to get this run.

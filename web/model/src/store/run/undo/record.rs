@@ -34,6 +34,13 @@ impl RunState {
         (self.user, self.origin.telling) = (user, telling);
         (self.undo_stack, self.random_faults) = (undo_stack, random_faults);
     }
+
+    /// Reads the parts of a record that a slide shows. Its lecture decides the rest.
+    pub(in crate::store) fn read_record_of_slide(&mut self, lines: Lines) {
+        let RunRecord { user, telling, .. } = RunRecord::read(lines, self.setup.seed);
+        self.user.demonstrations = user.demonstrations;
+        self.origin.telling.letters_followers = telling.letters_followers;
+    }
 }
 
 impl RunRecord {
@@ -55,9 +62,16 @@ impl RunRecord {
         lines.value("proposals", proposal_count);
         demonstrations.write(lines);
 
-        let Telling { is_touring, is_told_by_marks, varied_story, changed_setting } = *telling;
+        let Telling {
+            is_touring,
+            is_told_by_marks,
+            letters_followers,
+            varied_story,
+            changed_setting,
+        } = *telling;
         lines.flag("touring", is_touring);
         lines.flag("told-by-marks", is_told_by_marks);
+        lines.flag("lettered", letters_followers);
         if let Some(rule) = varied_story {
             lines.value("varied-story", &rule);
         }
@@ -86,6 +100,7 @@ impl RunRecord {
             telling: Telling {
                 is_touring: lines.flag("touring"),
                 is_told_by_marks: lines.flag("told-by-marks"),
+                letters_followers: lines.flag("lettered"),
                 varied_story: Rule::ALL.into_iter().find(|rule| Some(rule.name()) == story),
                 changed_setting: lines.variant("changed-setting", changes),
             },

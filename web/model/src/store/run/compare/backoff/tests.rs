@@ -1,5 +1,5 @@
 //! Tests of the Backoff diagram as a user operates it.
-use crate::action::{Command, Direction, Run, Select, Study, Time};
+use crate::action::{Addition, Command, Direction, Lecture, Run, Select, Study, Time};
 use crate::store::Store;
 use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::narration::{self as told, NarrationVm};
@@ -65,6 +65,17 @@ fn one_click_chooses_a_follower_of_figure_7() {
         let chosen = vm.all(Role::Choice).find(|it| it.variant == "is-chosen").unwrap();
         assert_eq!(chosen.target, Some(Target::Follower(node)));
     }
+}
+
+#[test]
+fn a_slide_keeps_the_letter_of_its_follower() {
+    let options = [("scenario", "figure-7"), ("diagram", "backoff"), ("keys", "page")];
+    let mut store = Store::with_options(&options);
+    store.reduce(Select::BackoffOf(7));
+    store.reduce(Lecture::Add(Addition::Screen));
+    store.reduce(Lecture::OpenSaved(1, 0));
+    assert!(store.current_slide().is_some());
+    assert_eq!(drawn(&store).words(Role::Choice).last().unwrap(), "(f) n7");
 }
 
 #[test]
