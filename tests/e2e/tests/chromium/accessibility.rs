@@ -25,18 +25,26 @@ const OUT_OF_REACH: &str = "const app = document.querySelector('.raftglass');
     return [...hidden.map((part) => part.outerHTML), ...app.scrollWidth > app.clientWidth ? ['the app is too wide'] : []];";
 
 /// Focuses each control, forwards and then backwards, and lists those that are entirely hidden.
+/// Content that arrives late can move a control in the frame after its focus, so a hidden control
+/// gets the focus once more after the layout has settled.
 const FOCUS_OBSCURED: &str = "const css = ':is(button, a, input, select, summary, [tabindex]):not([tabindex=\"-1\"])';
     const controls = [...document.querySelector('.raftglass').querySelectorAll(css)];
-    const hidden = [];
-    for (const control of [...controls, ...controls.toReversed()]) {
+    const isHiddenWithFocus = async (control) => {
       control.focus();
       await new Promise(requestAnimationFrame);
-      if (document.activeElement !== control) continue;
+      if (document.activeElement !== control) return false;
       const shown = control.closest('label') ?? control;
       const { left, top, width, height } = shown.getBoundingClientRect();
       const shares = Array.from({ length: 20 }, (_, at) => (at + .5) / 20);
       const isSeen = (x, y) => shown.contains(document.elementFromPoint(left + x * width, top + y * height));
-      if (!shares.some((x) => shares.some((y) => isSeen(x, y)))) hidden.push(control.outerHTML);
+      return !shares.some((x) => shares.some((y) => isSeen(x, y)));
+    };
+    const hidden = [];
+    for (const control of [...controls, ...controls.toReversed()]) {
+      if (!await isHiddenWithFocus(control)) continue;
+      await new Promise((done) => setTimeout(done, 500));
+      control.blur();
+      if (await isHiddenWithFocus(control)) hidden.push(control.outerHTML);
     }
     return hidden;";
 
