@@ -2,7 +2,8 @@
 //! same bytes, which compress better.
 //!
 //! LLVM keeps the address of a frame in the first local after the parameters, and repeats the
-//! frame's size wherever the function returns. Both differ from function to function.
+//! frame's size wherever the function returns. Both differ from function to function, and so does
+//! the number of locals.
 
 use std::{cmp::Reverse, convert::Infallible, iter};
 
@@ -18,6 +19,14 @@ use wasmparser::{FunctionBody, Parser, Payload};
 
 /// The local that holds the address of the frame. Few functions have more parameters.
 const FRAME_LOCAL: usize = 11;
+
+/// The size of a frame is rounded up to a multiple of this. The stack still has room for 4,000
+/// frames, and the parsers limit their depth to far fewer.
+const FRAME_UNIT: u32 = 256;
+
+/// The number of locals of each type is rounded up to a multiple of this. A larger unit saves more
+/// bytes, but slows down calls until the browser has optimized the function.
+const LOCALS_UNIT: usize = 4;
 
 /// Returns `module` with uniform frames. It behaves as before.
 pub(crate) fn rewrite(module: &[u8]) -> Result<Vec<u8>> {
@@ -96,8 +105,9 @@ impl Body<'_> {
         }
         let saved = self.parameters + self.locals.len();
         self.locals.push(ValType::I32);
-        let mut code = vec![GlobalGet(stack), LocalTee(saved as u32)];
-        for instruction in self.code.drain(1..) {
+        let rounded = (size as u32).next_multiple_of(FRAME_UNIT) as i32;
+        let mut code = vec![GlobalGet(stack), LocalTee(saved as u32), I32Const(rounded)];
+        for instruction in self.code.drain(2..) {
             code.push(instruction);
             if let [.., LocalGet(base), I32Const(offset), I32Add, GlobalSet(target)] = code[..]
                 && (base, offset, target) == (frame, size, stack)
@@ -126,18 +136,26 @@ impl Body<'_> {
         let mut order = Vec::from_iter(others.into_iter().map(Some));
         if !frame_locals.is_empty() {
             let place = FRAME_LOCAL.saturating_sub(first);
-            order.resize(order.len().max(place), None);
+            let integers =
+                order.iter().flatten().filter(|it| type_of(**it) == ValType::I32).count();
+            order.splice(integers..integers, iter::repeat_n(None, place.saturating_sub(integers)));
             order.splice(place..place, frame_locals.iter().copied().map(Some));
         }
-        let mut new_indexes = Vec::from_iter((0..).take(end));
-        for (new, old) in (first as u32..).zip(&order) {
-            if let Some(old) = *old {
-                new_indexes[old] = new;
+        let (mut new_indexes, mut declarations) = (Vec::from_iter((0..).take(end)), Vec::new());
+        let (type_in_order, mut next) =
+            (|it: &Option<usize>| it.map_or(ValType::I32, type_of), first);
+        for run in order.chunk_by(|a, b| type_in_order(a) == type_in_order(b)) {
+            for (new, old) in (next as u32..).zip(run) {
+                if let Some(old) = *old {
+                    new_indexes[old] = new;
+                }
             }
+            let count = run.len().next_multiple_of(LOCALS_UNIT);
+            declarations.push((count as u32, type_in_order(&run[0])));
+            next += count;
         }
 
-        let types = order.iter().map(|local| local.map_or(ValType::I32, type_of));
-        let mut function = Function::new_with_locals_types(types);
+        let mut function = Function::new(declarations);
         for mut instruction in self.code {
             if let Some(local) = local_of(&mut instruction) {
                 *local = new_indexes[*local as usize];
@@ -188,7 +206,7 @@ mod tests {
         let other_sum = [LocalGet(1), I32Const(8), I32Add, GlobalSet(0)];
         let before = module(&[I32, I32], &[ENTER, &[LocalGet(0), LocalSet(2)], &other_sum, LEAVE]);
         let after: [&[Instruction]; _] = [
-            &[GlobalGet(0), LocalTee(12), I32Const(16), I32Sub, LocalTee(11), GlobalSet(0)],
+            &[GlobalGet(0), LocalTee(12), I32Const(256), I32Sub, LocalTee(11), GlobalSet(0)],
             &[LocalGet(0), LocalSet(1)],
             &[LocalGet(11), I32Const(8), I32Add, GlobalSet(0)],
             &[LocalGet(12), GlobalSet(0)],
@@ -199,17 +217,17 @@ mod tests {
 
     #[test]
     fn a_frame_whose_local_is_set_again_stays_as_it_is() -> Result<()> {
-        let before = module(&[I32], &[ENTER, &[LocalGet(0), LocalSet(1)], LEAVE]);
-        assert_eq!(rewrite(&before)?, before);
+        let code = [ENTER, &[LocalGet(0), LocalSet(1)], LEAVE];
+        assert_eq!(rewrite(&module(&[I32], &code))?, module(&[I32; 4], &code));
         Ok(())
     }
 
     #[test]
     fn locals_keep_their_types_and_the_most_used_comes_first() -> Result<()> {
         let before = [LocalGet(1), LocalSet(1), LocalGet(2), LocalTee(3), LocalSet(3)];
-        let after = [LocalGet(3), LocalSet(3), LocalGet(2), LocalTee(1), LocalSet(1)];
+        let after = [LocalGet(5), LocalSet(5), LocalGet(2), LocalTee(1), LocalSet(1)];
         let rewritten = rewrite(&module(&[I64, I32, I32], &[&before]))?;
-        assert_eq!(rewritten, module(&[I32, I32, I64], &[&after]));
+        assert_eq!(rewritten, module(&[[I32; 4], [I64; 4]].concat(), &[&after]));
         Ok(())
     }
 }
