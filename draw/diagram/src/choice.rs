@@ -21,6 +21,7 @@ pub(crate) fn best<'a>(context: &'a DiagramContext<'a>, size: PaneSize) -> Candi
     let pane = Pane { size, audience: context.audience, is_shared: context.lesson.shares_pane };
     let chooser = Chooser { context, size, stretch: Stretch::new(pane, &context.lesson.stretch) };
     match context.policy() {
+        Policy::Figure => chooser.of_figure(),
         _ if context.is_storage_diagram() => chooser.of_storage(),
         Policy::FreePlay => chooser.of_free_play(),
         Policy::SteadyWrites => chooser.laid_out(chooser.usual()),
@@ -70,6 +71,16 @@ impl<'a> Chooser<'a> {
         let layout =
             Layout::new(&demand, self.size, scale, self.context.selection.expanded.clone());
         Candidate { picture, layout }
+    }
+
+    /// All shown nodes have full lanes. The side panel gives way to the commands in the cells.
+    fn of_figure(&self) -> Candidate<'a> {
+        let (picture, demand) = with_demand(Picture::new(self.context, Bystanders::Full));
+        let without_side = self.lay_out(demand.without_side());
+        let usual = self.lay_out(demand);
+        let has_commands = |layout: &Layout| layout.arrangement.cell.has_command();
+        let gives_way = has_commands(&without_side) && !has_commands(&usual);
+        Candidate { picture, layout: if gives_way { without_side } else { usual } }
     }
 
     /// The usual picture. If a question's would scroll, one with only the nodes that it asks about.

@@ -5,6 +5,7 @@
 //! picture, so they hide the same things. A [`demand::Demand`] tells the layout what needs room.
 pub mod context;
 pub mod disclosure;
+mod figure;
 pub mod focus;
 pub mod highlights;
 pub mod inspected;
@@ -47,6 +48,7 @@ pub(crate) mod side;
 pub(crate) mod thin;
 pub(crate) mod timer;
 pub(crate) mod values;
+pub(crate) mod variables;
 
 mod chosen;
 mod notes;

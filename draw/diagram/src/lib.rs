@@ -41,6 +41,7 @@ pub use layout::geometry::{PaneSize, Point, Rect};
 pub use layout::scale::{MAX_LARGE_LANES, Scale};
 pub use marks::mark::{Group, Mark, Role, Shape, Target, Text};
 pub use marks::network::{Frame, NetworkVm, NodeOptionVm, Spot, Stage, TrafficVm};
+pub use marks::still::{Layer, Still};
 pub use marks::symbol::Symbol;
 pub use marks::traffic::{MessageLayerVm, MessageVm, SwarmGroupVm};
 pub use marks::vm::{AnimationTiming, DiagramVm, Drawing, Ground, HeadVm, LaneVm, RingVm};

@@ -5,10 +5,12 @@
 pub mod legend;
 mod placed;
 
+pub(crate) mod element;
 pub(crate) mod mark;
 pub(crate) mod network;
 pub(crate) mod probes;
 pub mod sequence;
+pub(crate) mod still;
 pub(crate) mod symbol;
 pub(crate) mod traffic;
 pub(crate) mod vm;
@@ -29,6 +31,7 @@ mod ruler;
 mod side;
 mod strip;
 mod thin;
+mod variables;
 
 use crate::content::picture::Picture;
 use crate::content::screen_reader;

@@ -6,6 +6,7 @@ mod cursor;
 mod moment;
 mod node_state;
 mod ranking;
+mod reach;
 pub mod released;
 mod text;
 
@@ -18,6 +19,7 @@ pub use etcd_map::text::name as call_name;
 pub use moment::{Interval, Moment};
 pub use node_state::{AtCall, NodeState};
 pub use ranking::is_dispatcher;
+pub use reach::Reach;
 pub use text::FunctionText;
 
 use crate::function::{self, Name};

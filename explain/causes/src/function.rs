@@ -10,3 +10,9 @@ pub use raft_core::function_names::*;
 pub fn is_method_of_progress(call: &Call) -> bool {
     call.function.file.ends_with("progress.rs")
 }
+
+/// Returns whether a call is a method of `unstable`, of `MemoryStorage` or of the host's storage.
+pub fn works_on_unstable_or_storage(call: &Call) -> bool {
+    let files = ["unstable.rs", "memory.rs", "storage.rs"];
+    files.iter().any(|file| call.function.file.ends_with(file))
+}

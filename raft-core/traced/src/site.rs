@@ -58,6 +58,8 @@ impl Unit {
             "NONE" | "id" | "lead" | "lead_transferee" | "peer" | "vote" => Self::Node,
             "applied" | "applying" | "commit" | "committed" | "index" | "matched" | "next"
             | "offset_in_progress" | "pending_snapshot" | "sent_commit" => Self::Index,
+            "after" | "ci" | "first" | "hi" | "lastnewi" | "li" | "lo" | "new_applied"
+            | "next_probe_idx" | "offset" | "old_applied" => Self::Index,
             "term" => Self::Term,
             _ if name.ends_with("_index") => Self::Index,
             _ if name.ends_with("_term") => Self::Term,

@@ -1,16 +1,19 @@
-//! The picture of one call: the nodes as it finds them, and a line that says what it changes.
+//! The picture of one call: the nodes as it finds them or at one of its lines, its variables, and a
+//! line that says what it changes.
 use super::context::{DiagramContext, EntrySource, Narrated};
 use super::inspected::{Inspected, Target};
 use super::labels::{self, progress_state};
 use super::progress::caret_names;
+use super::subject::Diagram;
 use super::values::index_names;
-use causes::calls::{AtCall, NodeState};
+use super::variables::Variables;
+use causes::calls::{AtCall, Calls, NodeState, Reach};
 use causes::evidence::Evidence;
 use cluster::event::{Event, NetworkEvent};
-use cluster::view::{EntryView, NodeView, ProgressView, StorageView};
+use cluster::view::{EntryView, NodeView, PlacesView, ProgressView, StorageView};
 use i18n::{args, keys};
 use narration::format::node_or_none;
-use raft_core::{ConfChangeV2, Index, Message, NodeId};
+use raft_core::{ConfChangeV2, Index, NodeId};
 use std::ops::RangeInclusive;
 
 /// What the selected call changes on its node.
@@ -24,15 +27,16 @@ pub struct CallChanges {
 }
 
 impl<'a> DiagramContext<'a> {
-    /// Replaces the state after the step with the one at a call. `message` is the one that the call
-    /// handles, and `entries` are those that it names. Whatever the step or an earlier one has done
-    /// is left out.
+    /// Replaces the state after the step with the one at a call, and adds its variables as far as
+    /// `reach`. `entries` get an outline. Whatever the step or an earlier one has done is left out.
     pub fn show_call(
         &mut self,
+        calls: &Calls,
+        reach: Reach,
         at_call: &'a AtCall<'a>,
-        message: Option<&Message>,
         mut entries: Inspected,
     ) {
+        let message = calls.handled_message(reach.call);
         let is_its_delivery = |event: &&Event| matches!(event, Event::Network(NetworkEvent::Delivered { message: it }) if Some(it.text.message()) == message);
         let delivery = self.run.events.iter().find(is_its_delivery);
         let id = at_call.left.view.id;
@@ -41,7 +45,11 @@ impl<'a> DiagramContext<'a> {
             self.narrated.message = Some(message.id);
         }
         let run = &mut self.run;
-        run.nodes = at_call.found.iter().map(|it| it.view.clone()).collect();
+        run.nodes = at_call
+            .found
+            .iter()
+            .filter_map(|it| Some(at_call.shown(it.view.id)?.view.clone()))
+            .collect();
         run.entries = at_call;
         run.events = delivery.map_or(&[], std::slice::from_ref);
         run.evidence = Evidence::default();
@@ -50,8 +58,13 @@ impl<'a> DiagramContext<'a> {
         (run.logs_before, run.traffic.losses) = Default::default();
         self.lesson.named = Inspected::default();
         (self.selection.node, self.selection.preferred_leader) = (Some(id), Some(id));
-        self.selection.call = at_call.node(id).map(|it| CallChanges::new(self, it, &at_call.left));
-        // These values are still the old ones, which a yellow highlight would deny.
+        let changed = at_call.reached.as_ref().unwrap_or(&at_call.left);
+        self.selection.call = at_call.node(id).map(|it| CallChanges::new(self, it, changed));
+        self.selection.variables = Variables::new(calls, reach, at_call);
+        if causes::function::works_on_unstable_or_storage(&calls[reach.call]) {
+            (self.subject.diagram, self.subject.focus) = (Diagram::Storage, vec![id]);
+        }
+        // These values can still be the old ones, which a yellow highlight would deny.
         entries.0.extend(self.selection.call.iter().flat_map(|it| &it.values.0));
         self.selection.inspected = entries;
     }
@@ -59,15 +72,19 @@ impl<'a> DiagramContext<'a> {
 
 impl EntrySource for AtCall<'_> {
     fn in_range(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView> {
-        self.node(node).map(|it| it.entries(range)).unwrap_or_default()
+        self.shown(node).map(|it| it.entries(range)).unwrap_or_default()
     }
 
     fn storage(&self, node: NodeId) -> Option<StorageView> {
-        self.node(node)?.storage.clone()
+        self.shown(node)?.storage.clone()
+    }
+
+    fn places(&self, node: NodeId, range: RangeInclusive<Index>) -> Option<PlacesView> {
+        self.shown(node)?.places(range)
     }
 
     fn conf_change(&self, node: NodeId, index: Index) -> Option<ConfChangeV2> {
-        self.node(node)?.source.conf_change(node, index)
+        self.shown(node)?.source.conf_change(node, index)
     }
 }
 

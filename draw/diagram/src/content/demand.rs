@@ -69,6 +69,15 @@ pub(crate) struct LaneDemand {
     pub foot: bool,
     /// Whether it has a line for the changes of the selected call.
     pub call_changes: bool,
+    pub variables: VariableRows,
+}
+
+/// The rows for the variables of the selected call.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(crate) struct VariableRows {
+    pub slices: usize,
+    /// The number of lines for the names of the carets.
+    pub caret_lines: usize,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -36,6 +36,13 @@ impl Boundaries {
         Boundaries { cuts, watched: Vec::new() }
     }
 
+    pub(super) fn include(&mut self, other: &Boundaries) {
+        self.cuts.extend(&other.cuts);
+        self.cuts.sort_unstable();
+        self.cuts.dedup();
+        self.watched.extend(&other.watched);
+    }
+
     /// Splits ranges of indexes at the boundaries. Returns the pieces in the order in which to fold
     /// them: oldest first, but those inside a `watched` range last.
     pub(crate) fn split(&self, runs: Vec<Span>) -> Vec<Span> {

@@ -25,6 +25,14 @@ impl IndexSet {
         }
     }
 
+    pub(crate) fn add_set(&mut self, other: &IndexSet) {
+        for span in &other.spans {
+            if !self.spans.contains(span) {
+                self.add_span(*span);
+            }
+        }
+    }
+
     pub(crate) fn add_all(&mut self, indexes: impl IntoIterator<Item = Index>) {
         for index in indexes {
             self.add_span((index, index));

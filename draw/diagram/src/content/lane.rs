@@ -16,6 +16,7 @@ use super::rows::Row;
 use super::side::Panel;
 use super::thin::Thin;
 use super::values::{Value, Values};
+use super::variables::Variables;
 use super::{notes, partition, ready};
 use cluster::view::NodeView;
 use raft_core::{Index, NodeId};
@@ -44,6 +45,8 @@ pub(crate) struct Lane {
     pub ready_value: Value,
     /// Alternative texts for what the selected call changes, if it runs on this node.
     pub call_changes: Option<Vec<String>>,
+    /// The variables of the selected call, if they refer to this node's log.
+    pub variables: Option<Variables>,
     /// The entries that have a thick border.
     pub named: Vec<Index>,
     pub named_deleted: Option<Index>,
@@ -133,6 +136,12 @@ impl Lane {
                 .as_ref()
                 .filter(|it| it.node == node.id)
                 .map(CallChanges::wordings),
+            variables: context
+                .selection
+                .variables
+                .as_ref()
+                .filter(|it| it.node == node.id)
+                .cloned(),
             named,
             named_deleted: if speaks { rejections.named_deleted } else { None },
             inspected: context.selection.inspected.entries(node.id).collect(),

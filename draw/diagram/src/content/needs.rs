@@ -79,7 +79,7 @@ impl Demand {
             cells: CellDemand {
                 // The history is the subject of its card, and needs the height.
                 are_low: picture.is_card() && picture.history.is_some(),
-                prefer_commands: is_own_slide(context),
+                prefer_commands: wants_all_commands(context),
             },
             keeps_side: context.lesson.own_step == Some(OwnStep::Left),
             with_full_lanes: None,
@@ -109,7 +109,8 @@ impl Demand {
             ..card.log.clone()
         };
         let side = if self.has_gutter { card.side.clone() } else { SideDemand::default() };
-        Demand { log, side, has_client: card.has_client, ..self }
+        let digits = if self.policy == Policy::Figure { card.digits } else { self.digits };
+        Demand { log, side, digits, has_client: card.has_client, ..self }
     }
 }
 
@@ -123,6 +124,7 @@ fn lane(picture: &Picture, row: usize) -> LaneDemand {
         label_above: is_free_play || picture.label_border() == Some(row),
         starts_side: lane.starts_side,
         call_changes: lane.call_changes.is_some(),
+        variables: lane.variables.as_ref().map(|it| it.room).unwrap_or_default(),
         ..LaneDemand::default()
     };
     if bare.is_thin {
@@ -170,9 +172,10 @@ fn newest_entries(context: &DiagramContext) -> Vec<EntryView> {
     newest.collect()
 }
 
-/// No author has said which commands such a slide is about, so it shows as many as it can.
-fn is_own_slide(context: &DiagramContext) -> bool {
-    context.lesson.own_step == Some(OwnStep::Shown)
+/// No author has said which commands a figure or a lecturer's own slide is about, so it shows as
+/// many as it can.
+fn wants_all_commands(context: &DiagramContext) -> bool {
+    context.lesson.is_figure || context.lesson.own_step == Some(OwnStep::Shown)
 }
 
 fn digits(context: &DiagramContext, last_column: Index) -> Digits {
@@ -282,7 +285,7 @@ fn log(picture: &Picture) -> LogDemand {
         hides_commands: picture.is_card() && !context.lesson.disclosure.shows(Layer::Commands),
         keeps_commands: !commands.is_empty()
             || !context.subject.entries.is_empty()
-            || is_own_slide(context),
+            || wants_all_commands(context),
     }
 }
 
@@ -293,14 +296,19 @@ fn compacted(lane: &Lane) -> Index {
     starts.fold(lane.log.0, Index::min) - 1
 }
 
-/// Returns the indexes at which a lane shows a backoff, a hint or deleted entries, or at which the
-/// rows of an opened lane differ.
+/// Returns the indexes at which a lane shows a backoff, a hint, deleted entries or a variable, or
+/// at which the rows of an opened lane differ.
 fn marked_spans(lane: &Lane) -> Vec<Span> {
     let backoff = lane.backoff.iter().flat_map(|it| it.rejected.iter().copied().chain(it.end));
     let points = backoff.chain(lane.hints.iter().copied()).map(|index| (index, index));
     let differing =
         lane.places.iter().map(Places::open_span).map(|(first, last)| (first.min(last), last));
-    points.chain(lane.deleted.as_ref().map(|it| it.span)).chain(differing).collect()
+    let variables = lane.variables.iter().flat_map(|it| it.spans.iter().copied());
+    points
+        .chain(lane.deleted.as_ref().map(|it| it.span))
+        .chain(differing)
+        .chain(variables)
+        .collect()
 }
 
 /// Returns the indexes of the backoffs and the deleted entries in `Recent`. Their room is reserved

@@ -14,6 +14,7 @@ use super::places::{self, State};
 use super::side::{self, Panel};
 use super::thin::{self, Bystanders};
 use super::transit::{MessageState, Transit, transits};
+use super::variables::Slice;
 use super::{chosen, progress, rows};
 use cluster::event::LossReason;
 use cluster::view::NetworkFault;
@@ -195,6 +196,10 @@ impl<'a> Picture<'a> {
     ) -> Vec<(Entry, State)> {
         let node = self.context.run.node(lane.node);
         node.map(|node| places::entries(self.context, node, row, span)).unwrap_or_default()
+    }
+
+    pub(crate) fn entry_of_slice(&self, lane: &Lane, slice: &Slice, index: Index) -> Option<Entry> {
+        slice.entry(self.context, lane.node, index)
     }
 
     /// Returns whether a question asks, or has asked, for an index.

@@ -6,7 +6,7 @@ use raft_core::Index;
 /// A goal has room for this many new entries before it folds or narrows the others.
 const SPARE_GOAL_ENTRIES: Index = 2;
 
-/// All policies but `Card` reserve every row, so that nothing moves between steps.
+/// All policies but `Card` and `Figure` reserve every row, so that nothing moves between steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Policy {
     FreePlay,
@@ -22,11 +22,16 @@ pub(crate) enum Policy {
     },
     /// The picture has only the rows and the columns that it uses.
     Card,
+    /// Like a card, but never enlarged, and as high as its content instead of its pane.
+    Figure,
 }
 
 impl Policy {
     pub(crate) fn of(context: &DiagramContext) -> Self {
         let lesson = &context.lesson;
+        if lesson.is_figure {
+            return Policy::Figure;
+        }
         // A slide of the lecturer's own run has the content of free play, but the layout of a card.
         if lesson.mode == Mode::Card || lesson.own_step == Some(OwnStep::Shown) {
             Policy::Card
@@ -42,7 +47,7 @@ impl Policy {
     }
 
     pub(crate) fn is_card(self) -> bool {
-        self == Policy::Card
+        matches!(self, Policy::Card | Policy::Figure)
     }
 
     pub(crate) fn is_goal(self) -> bool {

@@ -95,6 +95,8 @@ pub(super) enum PaneKind {
 impl PaneKind {
     pub(super) fn new(policy: Policy, size: PaneSize, scale: Scale) -> Self {
         match (policy, scale.undo(size.width)) {
+            (Policy::Figure, ..MIN_WIDE_CARD_WIDTH) => NarrowCard,
+            (Policy::Figure, _) => WideCard,
             (Policy::Card, _) if !size.is_wide() => NarrowCard,
             (Policy::Card, ..MIN_WIDE_CARD_WIDTH) => EnlargedCard,
             (Policy::Card, _) => WideCard,

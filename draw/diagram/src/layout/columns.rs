@@ -92,7 +92,7 @@ impl Columns {
             Policy::FreePlay | Policy::Repair => {
                 ((end - x) / cell.pitch / 2).clamp(FOLD_GROWTH.0, FOLD_GROWTH.1)
             }
-            Policy::SteadyWrites | Policy::Goal { .. } | Policy::Card => 1,
+            Policy::SteadyWrites | Policy::Goal { .. } | Policy::Card | Policy::Figure => 1,
         };
         let mut columns = Columns {
             cell,
@@ -251,9 +251,11 @@ impl Columns {
 
 /// Returns the space after the last entry, among columns of this width.
 fn arrow_room(demand: &Demand, width: i32) -> i32 {
-    if demand.is_storage && width >= LABELLED_ARROW_ROOM.1 {
+    let has_opened_lane = demand.lanes.iter().any(|lane| lane.wal_rows > 0);
+    let is_about_moves = demand.is_storage || has_opened_lane && demand.policy == Policy::Figure;
+    if is_about_moves && width >= LABELLED_ARROW_ROOM.1 {
         LABELLED_ARROW_ROOM.0
-    } else if demand.lanes.iter().any(|lane| lane.wal_rows > 0) {
+    } else if has_opened_lane {
         ARROW_ROOM
     } else {
         0

@@ -5,6 +5,7 @@ use super::columns::{Cell, Columns};
 use crate::content::demand::Demand;
 use crate::content::fold_boundaries::Boundaries;
 use crate::content::index_set::{IndexSet, Span};
+use crate::content::policy::Policy;
 use raft_core::Index;
 
 /// A click on a fold shows this many of its entries, even if the log then scrolls sideways.
@@ -33,7 +34,12 @@ impl LogRoom<'_> {
     /// overflows so that the pane scrolls sideways. `expanded` is a fold that the user has clicked.
     pub(super) fn columns(self, expanded: Option<Span>) -> Columns {
         let foldings = FOLDINGS.into_iter().skip_while(|it| *it != self.arrangement.folding);
-        let usual = self.first_that_fits(&Vec::from_iter(foldings.map(|it| self.kept(it))));
+        let (log, choices) = (&self.demand.log, Vec::from_iter(foldings.map(|it| self.kept(it))));
+        // The stops of a figure have the same folds, if there is room for all their boundaries.
+        let shared = (self.demand.policy == Policy::Figure)
+            .then(|| self.first_that_fits(&choices, &log.reserved));
+        let own = || self.first_that_fits(&choices, &log.boundaries);
+        let usual = shared.filter(Columns::fits).unwrap_or_else(own);
         match expanded {
             Some(span) if usual.fold_at(span.1).is_some() => self.expanding(span),
             _ => usual,
@@ -63,16 +69,16 @@ impl LogRoom<'_> {
             kept
         };
         let counts = (MIN_EXPANDED..=capacity.max(MIN_EXPANDED)).rev();
-        self.first_that_fits(&Vec::from_iter(counts.map(window)))
+        self.first_that_fits(&Vec::from_iter(counts.map(window)), &self.demand.log.boundaries)
     }
 
     /// Tries each set of indexes to leave unfolded, and then all sets again with narrower cells.
     /// Returns the last attempt if none fits.
-    fn first_that_fits(self, choices: &[IndexSet]) -> Columns {
+    fn first_that_fits(self, choices: &[IndexSet], boundaries: &Boundaries) -> Columns {
         let mut last = None;
         for cell in [self.cell(), self.at_most(CellSize::Small), self.at_most(CellSize::Slim)] {
             for kept in choices {
-                let columns = self.columns_with(cell, kept, &self.demand.log.boundaries);
+                let columns = self.columns_with(cell, kept, boundaries);
                 if columns.fits() {
                     return columns;
                 }

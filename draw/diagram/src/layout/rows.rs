@@ -23,6 +23,10 @@ pub(crate) const DELETED_HEIGHT: i32 = 22;
 pub(crate) const LABEL_REACH: (i32, i32) = (3, 11);
 /// The height of the line that says what the selected call changes.
 const CHANGES_HEIGHT: i32 = 22;
+/// The space under the strip of a call's slice.
+const SLICE_GAP: i32 = 6;
+/// The height of the carets of a call's variables, and of each line of their labels.
+const CARET_HEIGHTS: (i32, i32) = (11, 16);
 /// The top margin of a lane that needs no room for a message's label on its upper border.
 const TOP_MARGIN: i32 = 4;
 const NARROW_TOP_MARGIN: i32 = 2;
@@ -85,6 +89,18 @@ pub(crate) struct Rows {
     pub ready: Option<i32>,
     /// The centre line of the changes of the selected call.
     pub call_changes: Option<i32>,
+    /// The top of each strip of that call's slices.
+    pub slices: Vec<i32>,
+    pub carets: Option<CaretRows>,
+}
+
+/// The centre lines of the carets of a call's variables, and of their labels.
+#[derive(Clone, Debug)]
+pub(crate) struct CaretRows {
+    pub tip: i32,
+    /// Nearest to the carets first.
+    pub lines: Vec<i32>,
+    pub point_down: bool,
 }
 
 /// The positions of the texts in a strip.
@@ -171,16 +187,10 @@ impl Rows {
                 ..Rows::default()
             },
         };
-        match arrangement.lane {
-            _ if lane.is_thin => builder.thin(has_label(row + 1)),
-            _ if lane.wal_rows > 0 => builder.opened(growth.each),
-            LaneForm::Tall | LaneForm::Medium => builder.tall(),
-            LaneForm::Low => builder.low(),
-            LaneForm::Narrow => builder.narrow(has_label(row + 1)),
-        }
-        if lane.call_changes && !lane.is_thin {
-            builder.rows.call_changes = Some(builder.take(CHANGES_HEIGHT) + CHANGES_HEIGHT / 2);
-            builder.y += if has_label(row + 1) { LABEL_REACH.0 } else { 0 };
+        if lane.is_thin {
+            builder.thin(has_label(row + 1));
+        } else {
+            builder.full(growth.each, has_label(row + 1));
         }
         Rows {
             height: builder.y + bottom,
@@ -191,6 +201,44 @@ impl Rows {
 }
 
 impl Builder<'_> {
+    /// Adds the log with the rows of the selected call around it. The carets are next to the log
+    /// or, in an opened lane, next to `unstable`.
+    fn full(&mut self, growth: i32, has_label_below: bool) {
+        for _ in 0..self.lane.variables.slices {
+            let top = self.take(self.rows.cell_height + SLICE_GAP);
+            self.rows.slices.push(top);
+        }
+        if self.lane.wal_rows > 0 {
+            self.add_carets(true);
+            self.opened(growth);
+        } else {
+            match self.arrangement.lane {
+                LaneForm::Tall | LaneForm::Medium => self.tall(),
+                LaneForm::Low => self.low(),
+                LaneForm::Narrow => self.narrow(has_label_below),
+            }
+            self.add_carets(false);
+        }
+        if self.lane.call_changes {
+            self.rows.call_changes = Some(self.take(CHANGES_HEIGHT) + CHANGES_HEIGHT / 2);
+        }
+        if has_label_below && (self.lane.call_changes || self.rows.carets.is_some()) {
+            self.y += LABEL_REACH.0;
+        }
+    }
+
+    fn add_carets(&mut self, point_down: bool) {
+        let (count, (tip, line)) = (self.lane.variables.caret_lines as i32, CARET_HEIGHTS);
+        if count == 0 {
+            return;
+        }
+        let top = self.take(tip + count * line);
+        let bottom = self.y;
+        let from_log = |distance| if point_down { bottom - distance } else { top + distance };
+        let lines = (0..count).map(|at| from_log(tip + at * line + line / 2)).collect();
+        self.rows.carets = Some(CaretRows { tip: from_log(tip / 2), lines, point_down });
+    }
+
     /// Adds a row, and returns its top.
     fn take(&mut self, height: i32) -> i32 {
         self.y += height;

@@ -79,6 +79,7 @@ impl Scale {
             return base;
         }
         match own.policy {
+            Policy::Figure => Scale::ONE,
             _ if own.is_storage => largest_for_storage(own, size, (base, most)),
             Policy::Card => {
                 let limited_by = |most, card| largest_for_card(card, size, (base, most));

@@ -2,6 +2,7 @@
 use super::rows::{MAX_GAP, Spacing};
 use super::{Layout, SIDE_WIDTH};
 use crate::content::demand::Demand;
+use crate::content::policy::Policy;
 
 /// The extra height that the last lane gets for a count's result, before the lanes share the rest.
 const RESULT_MARGIN: i32 = 8;
@@ -25,8 +26,13 @@ impl Layout {
     }
 
     /// Gives the unused height to a card's gaps, then to its history, and then to the lanes. In
-    /// free play, the lanes get all of it.
+    /// free play, the lanes get all of it. A figure takes none of it.
     pub(super) fn share_spare_height(&mut self, demand: &Demand, height: i32) {
+        if demand.policy == Policy::Figure {
+            self.gap = MAX_GAP / 2;
+            return self
+                .place_lanes(demand, |_| Spacing { gap: MAX_GAP / 2, ..Spacing::default() });
+        }
         let limits = Vec::from_iter(self.lanes.iter().map(|lane| lane.rows.height * 3 / 2));
         if demand.policy.is_card() && !demand.is_storage {
             self.open_gaps(demand, height);

@@ -3,7 +3,7 @@
 use super::canvas::Canvas;
 use super::placed::Placed;
 use super::vm::{Ground, HeadVm, LaneVm};
-use super::{backoff, captions, client, count_line, head, log, places, strip, thin};
+use super::{backoff, captions, client, count_line, head, log, places, strip, thin, variables};
 use crate::content::picture::Picture;
 use crate::content::screen_reader;
 use crate::content::style::RoleStyle;
@@ -32,6 +32,7 @@ pub(super) fn draw(picture: &Picture, layout: &Layout, row: usize) -> Canvas {
         Some(rows) => places::draw(&mut canvas, placed, rows),
         None => log::draw(&mut canvas, placed),
     }
+    variables::draw(&mut canvas, placed);
     backoff::draw(&mut canvas, placed);
     client::draw_in_lane(&mut canvas, placed);
     head::draw_status(&mut canvas, placed);

@@ -1,7 +1,7 @@
 //! The marks of a drawing. A group has all the marks that show one thing, such as a cell.
 use super::symbol::Symbol;
 use crate::content::meaning::Named;
-use crate::content::style::{Hue, Tone};
+use crate::content::style::{Hue, Tone, hue_class};
 use crate::layout::curve::Curve;
 use crate::layout::geometry::{Point, Rect};
 use causes::why::Watch;
@@ -20,6 +20,10 @@ pub enum Role {
     Value,
     Cell,
     DeletedCell,
+    /// A cell or a fold in the strip of a call's slice.
+    Slice,
+    /// The caret of a call's index with its label, or the name of a slice.
+    Variable,
     Fold,
     Snapshot,
     Shelf,
@@ -102,6 +106,8 @@ impl Role {
             Role::Value => "log-value",
             Role::Cell => "cell",
             Role::DeletedCell => "deleted-cell",
+            Role::Slice => "slice-cell",
+            Role::Variable => "call-variable",
             Role::Fold => "fold",
             Role::Snapshot => "snapshot",
             Role::Shelf => "shelf",
@@ -158,7 +164,7 @@ impl Role {
     }
 
     /// Returns whether the group is a ground: other groups may write text inside its shapes.
-    pub fn is_ground(self) -> bool {
+    pub(crate) fn is_ground(self) -> bool {
         matches!(self, Role::Strip | Role::Outline | Role::Shadow | Role::Box)
     }
 }
@@ -354,6 +360,13 @@ impl Group {
         }
     }
 
+    /// Returns the CSS classes of the role, the variant and the hue.
+    pub fn classes(&self) -> String {
+        let mut classes = vec![self.role.class(), self.variant, self.hue.map_or("", hue_class)];
+        classes.retain(|class| !class.is_empty());
+        classes.join(" ")
+    }
+
     /// Iterates over the group's texts.
     pub fn texts(&self) -> impl Iterator<Item = &Text> {
         self.marks.iter().filter_map(|mark| match &mark.shape {
@@ -421,6 +434,6 @@ impl Group {
 
     /// Adds a text that is highlighted in bright yellow.
     pub(super) fn lit_text(self, text: Text) -> Self {
-        self.rect("lit", text.area.grown(2, 0), 3).text(ink::STRONG, text)
+        self.rect("lit", text.area.grown(2, 0), 3).text("ink-strong is-lit", text)
     }
 }

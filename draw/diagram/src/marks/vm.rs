@@ -88,6 +88,17 @@ pub enum Ground {
     Shaded,
 }
 
+impl Ground {
+    /// Returns the CSS class of the lane, which is empty for a plain one.
+    pub fn class(self) -> &'static str {
+        match self {
+            Ground::Plain => "",
+            Ground::Tinted => "is-tinted",
+            Ground::Shaded => "is-shaded",
+        }
+    }
+}
+
 /// The elapsed part of an election timer, on the ring around a disc.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct RingVm {

@@ -21,9 +21,9 @@ pub struct Cursor {
     /// The index of the call in its step.
     pub call: usize,
     /// The index among the call's [stops](Calls::stops).
-    stop: usize,
+    pub(super) stop: usize,
     /// How many of that stop's callees have returned.
-    returned: usize,
+    pub(super) returned: usize,
     /// The line that is shown in place of the stop's, because it has no value and no callee.
     other_line: Option<u32>,
 }
@@ -39,6 +39,8 @@ pub struct Stop {
     pub line: u32,
     /// The calls that the line made, including lookups.
     pub callees: Vec<usize>,
+    /// The length of the call's trail when the line has run.
+    pub(super) trail: usize,
 }
 
 impl Calls {
@@ -48,27 +50,31 @@ impl Calls {
         let (first_line, trail) = (call.function.first_line, &call.details().trail);
         let exit = FunctionText::for_call(call).map_or(first_line, |text| text.exit_line(call));
         let mut stops: Vec<Stop> = Vec::new();
-        let mut visit = |line, callee: Option<usize>| match stops.last_mut() {
-            Some(stop) if stop.line == line => stop.callees.extend(callee),
+        let mut visit = |line, callee: Option<usize>, trail| match stops.last_mut() {
+            Some(stop) if stop.line == line => {
+                stop.callees.extend(callee);
+                stop.trail = trail;
+            }
             _ if call.is_folded(line) => {}
-            _ => stops.push(Stop { line, callees: Vec::from_iter(callee) }),
+            _ => stops.push(Stop { line, callees: Vec::from_iter(callee), trail }),
         };
         let sites = self.callees(index).filter_map(|at| Some((at, self[at].details().site?)));
         let mut sites = sites.peekable();
         let arguments = call.arguments().count();
         for at in 0..=trail.len() {
             while let Some((callee, site)) = sites.next_if(|(_, site)| site.after == at) {
-                visit(site.name.line, Some(callee));
+                visit(site.name.line, Some(callee), at);
             }
-            match trail.get(at) {
-                Some(_) if at < arguments => visit(first_line, None),
-                Some(_) if at + 1 == trail.len() && call.result().is_some() => visit(exit, None),
-                Some(line) => visit(*line, None),
-                None => {}
-            }
+            let line = match trail.get(at) {
+                Some(_) if at < arguments => first_line,
+                Some(_) if at + 1 == trail.len() && call.result().is_some() => exit,
+                Some(line) => *line,
+                None => break,
+            };
+            visit(line, None, at + 1);
         }
         if stops.is_empty() {
-            stops.push(Stop { line: first_line, callees: Vec::new() });
+            stops.push(Stop { line: first_line, callees: Vec::new(), trail: 0 });
         }
         stops
     }
@@ -194,7 +200,7 @@ impl Calls {
     }
 
     /// Returns the callees that stepping enters. Only a link opens a lookup.
-    fn entered_by(&self, stop: &Stop) -> Vec<usize> {
+    pub(super) fn entered_by(&self, stop: &Stop) -> Vec<usize> {
         let callees = stop.callees.iter().copied();
         callees.filter(|at| !self[*at].details().is_lookup()).collect()
     }

@@ -65,7 +65,7 @@ impl Calls {
     }
 
     /// Returns the number of calls that have started when a call returns.
-    fn end_of(&self, call: usize) -> usize {
+    pub(super) fn end_of(&self, call: usize) -> usize {
         self.inside(call).last().unwrap_or(call) + 1
     }
 

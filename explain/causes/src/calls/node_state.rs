@@ -3,12 +3,14 @@
 //! The simulator has only the states before and after a step. So this starts from the earlier one,
 //! and repeats what the recorded calls have written.
 
-use super::{Calls, Change};
+use super::{Calls, Change, Reach};
 use crate::function;
 use crate::function::is_method_of_progress;
 use crate::origin::message_argument;
-use cluster::view::{EntryView, MessageText, NodeView, ProgressView, StorageView};
-use raft_core::calls::{Call, Value};
+use cluster::view::{
+    EntryView, MessageText, NodeView, PlacesView, ProgressView, RunView, StorageView,
+};
+use raft_core::calls::{Call, Note, Value};
 use raft_core::{EntryId, Index, Message, NodeId, ProgressState, StateType};
 use std::ops::RangeInclusive;
 use timeline::lab::Lab;
@@ -30,21 +32,33 @@ pub struct AtCall<'a> {
     pub found: Vec<NodeState<'a>>,
     /// The call's own node when it returns.
     pub left: NodeState<'a>,
+    /// The call's own node after one of its lines, if the view is of that line.
+    pub reached: Option<NodeState<'a>>,
 }
 
 impl<'a> AtCall<'a> {
     /// `before` and `after` are the simulator around the step that has made `calls`. Returns `None`
     /// if the call belongs to no node that existed before it.
     pub fn new(calls: &Calls, index: usize, [before, after]: [&'a Lab; 2]) -> Option<Self> {
-        let nodes = before.nodes().into_iter().map(|view| NodeState::new(view, before)).collect();
-        let mut replay = Replay { calls, index, after, nodes, found: None };
-        let mut outermost = (0..calls.len()).filter(|at| calls[*at].depth == 0);
-        let left = outermost.find_map(|at| replay.run(at))?;
-        Some(AtCall { found: replay.found?, left })
+        let (found, left) = Replay::up_to(calls, index, None, [before, after])?;
+        Some(AtCall { found, left, reached: None })
     }
 
+    /// Like [`new`](Self::new), for the view after a line of the call.
+    pub fn within(calls: &Calls, reach: Reach, labs: [&'a Lab; 2]) -> Option<Self> {
+        let limit = (!reach.has_returned).then_some(reach);
+        let (_, reached) = Replay::up_to(calls, reach.call, limit, labs)?;
+        Some(AtCall { reached: Some(reached), ..AtCall::new(calls, reach.call, labs)? })
+    }
+
+    /// Returns a node as the call finds it.
     pub fn node(&self, id: NodeId) -> Option<&NodeState<'a>> {
         self.found.iter().find(|it| it.view.id == id)
+    }
+
+    /// Returns a node as it is at the line, or without a line as the call finds it.
+    pub fn shown(&self, id: NodeId) -> Option<&NodeState<'a>> {
+        self.reached.as_ref().filter(|it| it.view.id == id).or_else(|| self.node(id))
     }
 }
 
@@ -61,6 +75,22 @@ impl<'a> NodeState<'a> {
         let mut entries = self.source.entries(self.view.id, kept);
         entries.extend(self.appended.iter().filter(|it| range.contains(&it.index)).cloned());
         entries
+    }
+
+    /// Returns `unstable`, `Storage` and the WAL with their entries within `range`, if the node has
+    /// a WAL.
+    pub fn places(&self, range: RangeInclusive<Index>) -> Option<PlacesView> {
+        let mut places = self.source.cluster()?.places(self.view.id, range.clone())?;
+        let log = &self.view.log;
+        if self.view.up {
+            places.unstable = RunView {
+                follows_snapshot: log.snapshot.0 >= places.storage.first,
+                first: log.unstable_offset,
+                last: log.last.max(log.unstable_offset - 1),
+                entries: self.entries(log.unstable_offset.max(*range.start())..=*range.end()),
+            };
+        }
+        Some(places)
     }
 
     /// Returns the indexes of the entries that have been appended since an earlier state.
@@ -103,12 +133,28 @@ struct Replay<'c, 'a> {
     calls: &'c Calls,
     /// The call that is asked about.
     index: usize,
+    /// Set if the replay ends within that call.
+    limit: Option<Reach>,
     after: &'a Lab,
     nodes: Vec<NodeState<'a>>,
     found: Option<Vec<NodeState<'a>>>,
 }
 
 impl<'a> Replay<'_, 'a> {
+    /// Returns all nodes at the start of a call, and its own node at `limit` or at its return.
+    fn up_to(
+        calls: &Calls,
+        index: usize,
+        limit: Option<Reach>,
+        [before, after]: [&'a Lab; 2],
+    ) -> Option<(Vec<NodeState<'a>>, NodeState<'a>)> {
+        let nodes = before.nodes().into_iter().map(|view| NodeState::new(view, before)).collect();
+        let mut replay = Replay { calls, index, limit, after, nodes, found: None };
+        let mut outermost = (0..calls.len()).filter(|at| calls[*at].depth == 0);
+        let left = outermost.find_map(|at| replay.run(at))?;
+        Some((replay.found?, left))
+    }
+
     /// Repeats the writes of a call and its callees. Stops when the call that is asked about has
     /// returned, and returns its node.
     fn run(&mut self, at: usize) -> Option<NodeState<'a>> {
@@ -116,9 +162,15 @@ impl<'a> Replay<'_, 'a> {
         if at == self.index {
             self.found = Some(self.nodes.clone());
         }
+        let limit = self.limit.filter(|_| at == self.index);
+        if let Some(limit) = limit.filter(|_| has_unrecorded_writes(call)) {
+            return self.run_recorded_part(at, &call.notes[..limit.notes]);
+        }
         self.enter(at);
-        let mut changes = Change::all(&call.notes).peekable();
-        for callee in calls.callees(at) {
+        let (notes, end) =
+            limit.map_or((call.notes.len(), calls.len()), |it| (it.notes, it.callees_end));
+        let mut changes = Change::all(&call.notes[..notes]).peekable();
+        for callee in calls.callees(at).take_while(|callee| *callee < end) {
             let line = calls[callee].details().site.map_or(0, |site| site.name.line);
             while let Some(change) = changes.next_if(|it| it.after.line < line) {
                 self.assign(at, change);
@@ -131,6 +183,27 @@ impl<'a> Replay<'_, 'a> {
             self.assign(at, change);
         }
         if at == self.index { self.node(call.node).cloned() } else { None }
+    }
+
+    /// Repeats the assignments among the notes of a call that has not returned, and the removal of
+    /// the entries that `truncateAndAppend` replaces.
+    fn run_recorded_part(&mut self, at: usize, notes: &[Note]) -> Option<NodeState<'a>> {
+        for change in Change::all(notes) {
+            self.assign(at, change);
+        }
+        let call = &self.calls[at];
+        let mut node = self.node(call.node)?.clone();
+        let mut slices = notes.iter().filter_map(|note| match &note.value {
+            Value::Entries(range) => Some(*range.start()),
+            _ => None,
+        });
+        if call.name() == function::truncateAndAppend
+            && let (Some(appended), Some(_removed)) = (slices.next(), slices.next())
+        {
+            let log = &mut node.view.log;
+            log.last = log.last.min(appended.max(log.unstable_offset) - 1);
+        }
+        Some(node)
     }
 
     fn node(&mut self, id: NodeId) -> Option<&mut NodeState<'a>> {
@@ -245,6 +318,18 @@ const WRITES_OF_HOST: [function::Name; 8] = [
     function::publishEntries,
     function::publishSnapshot,
 ];
+
+/// Returns whether a function changes the log, the disk or a window at a line that is not known.
+/// That change is shown only when it returns.
+fn has_unrecorded_writes(call: &Call) -> bool {
+    const OF_RAFT: [function::Name; 4] = [
+        function::truncateAndAppend,
+        function::unstable::restore,
+        function::Inflights::Add,
+        function::Inflights::FreeLE,
+    ];
+    OF_RAFT.contains(&call.name()) || WRITES_OF_HOST.contains(&call.name())
+}
 
 fn assign_to_progress(row: &mut ProgressView, field: &str, value: &Value) -> Option<()> {
     match field {

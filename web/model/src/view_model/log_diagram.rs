@@ -16,7 +16,7 @@ use crate::store::study::lesson::Lesson;
 use crate::store::study::predict::QuestionCard;
 use crate::view_model::inspect::source::picture::involved_nodes;
 use crate::view_model::network::drawing::{network_context, network_diagram};
-use causes::calls::AtCall;
+use causes::calls::{AtCall, SourceTarget};
 use causes::evidence::deliveries;
 use cluster::event::Event;
 use cluster::view::MessageView;
@@ -56,20 +56,29 @@ pub fn log_diagram(store: &Store, size: PaneSize) -> DiagramVm {
     DiagramVm { timing, network, ..lanes }
 }
 
-/// Draws the logs. Beside the source, they are those that the selected call finds.
+/// Draws the logs. Beside the source, they are those that the selected call finds, or those at the
+/// line to which the user has stepped.
 fn logs(store: &Store, context: DiagramContext, size: PaneSize) -> DiagramVm {
     let selected =
         store.screen().source_layout().and_then(|_| store.playback.call_at_rest(&store.run));
     let Some(SelectedCall { step, index, .. }) = &selected else {
         return from_context(&context, size);
     };
-    let at_call =
-        step.before.as_ref().and_then(|it| AtCall::new(&step.calls, *index, [it, store.lab()]));
+    let (calls, labs) = (&step.calls, step.before.as_ref().map(|before| [before, store.lab()]));
+    let (reach, at_call) = match store.playback.subject(&store.run) {
+        Some(SourceTarget::Line(cursor)) => {
+            let reach = calls.reach_at(cursor);
+            (reach, labs.and_then(|labs| AtCall::within(calls, reach, labs)))
+        }
+        _ => {
+            let reach = calls.reach_through(calls.opening(*index));
+            (reach, labs.and_then(|labs| AtCall::new(calls, *index, labs)))
+        }
+    };
     let Some(at_call) = &at_call else { return from_context(&context, size) };
     // This shortens its lifetime, so that it can borrow `at_call`.
     let mut context: DiagramContext = context;
-    let entries = inspected::at_call(&step.calls, *index, at_call);
-    context.show_call(at_call, step.calls.handled_message(*index), entries);
+    context.show_call(calls, reach, at_call, inspected::at_call(calls, *index, at_call));
     from_context(&context, size)
 }
 
@@ -304,6 +313,7 @@ fn selection_context(store: &Store) -> SelectionContext {
         expanded: selection.expanded.clone(),
         inspected: inspected::of_open_tab(scene, screen, &store.playback, selection),
         call: None,
+        variables: None,
         shown_nodes: screen.source_layout().map(|_| involved_nodes(scene, &store.playback)),
         read_only: !screen.offers.actions.accepts_input,
         offers_why: screen.offers_why(),
@@ -356,6 +366,7 @@ fn lesson_context(store: &Store, subject: &Subject) -> LessonContext {
         } else {
             None
         },
+        is_figure: false,
         shares_pane: stretch.shares_pane,
         is_for_field: lesson.is_some_and(Lesson::is_for_field),
         destination: if has_own_layout { None } else { planned },

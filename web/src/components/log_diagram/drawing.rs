@@ -3,10 +3,7 @@
 use super::pointer::target_attribute;
 use crate::components::log_diagram::hatches::hatch_fill;
 use crate::components::widgets::px::{px, view_box};
-use diagram::style::hue_class;
-use diagram::{Drawing, Font, Group, Mark, Point, Rect, Role, Scale, Shape, Target, Text};
-use model::tenths::Tenths;
-use std::fmt::Write as _;
+use diagram::{Drawing, Font, Group, Mark, Rect, Role, Scale, Shape, Target, Text};
 use yew::prelude::*;
 use yew::virtual_dom::{VList, VTag};
 
@@ -82,19 +79,15 @@ pub(super) fn svg_with_buttons(class: &'static str, drawing: &Drawing) -> Html {
 }
 
 pub(super) fn rect(class: &'static str, area: Rect) -> Html {
-    let mut tag = rect_tag(area);
+    let mut tag = element(&Shape::Rect { area, radius: 0, is_hatched: false });
     tag.add_attribute("class", class);
     tag.into()
 }
 
-pub(in crate::components) fn classes(group: &Group) -> String {
-    [group.role.class(), group.variant, group.hue.map_or("", hue_class)].join(" ")
-}
-
-fn group(group: &Group) -> VTag {
+pub(in crate::components) fn group(group: &Group) -> VTag {
     let mut tag = VTag::new("g");
     tag.key = Some(format!("{}{} {}", group.role.class(), group.id, group.row).into());
-    tag.add_attribute("class", classes(group));
+    tag.add_attribute("class", group.classes());
     if let Some((name, value)) = group.target.map(target_attribute) {
         tag.add_attribute(name, value);
     }
@@ -120,97 +113,28 @@ fn group(group: &Group) -> VTag {
 }
 
 fn mark(mark: &Mark, group: &Group) -> VTag {
-    let mut tag = match &mark.shape {
-        Shape::Rect { area, radius, is_hatched } => {
-            let mut tag = rect_tag(*area);
-            tag.add_attribute("rx", px(radius));
-            if *is_hatched {
-                tag.add_attribute("fill", hatch_fill(group.hue.unwrap_or(0)));
+    let mut tag = element(&mark.shape);
+    match &mark.shape {
+        Shape::Rect { is_hatched: true, .. } => {
+            tag.add_attribute("fill", hatch_fill(group.hue.unwrap_or(0)));
+        }
+        Shape::Text(Text { words, font, .. }) => {
+            if font.size != Font::PLAIN.size {
+                tag.add_attribute("font-size", px(font.size));
             }
-            tag
+            if font.is_bold {
+                tag.add_attribute("font-weight", BOLD_WEIGHT);
+            }
+            tag.add_child(words.clone().into());
         }
-        Shape::Circle { centre, radius } => {
-            element("circle", &[("cx", centre.x), ("cy", centre.y), ("r", *radius)])
-        }
-        Shape::Arc { centre, radius, degrees } => {
-            let mut tag = element("circle", &[("r", *radius), ("pathLength", 360)]);
-            tag.add_attribute("stroke-dasharray", format!("{degrees} 360"));
-            tag.add_attribute(
-                "transform",
-                format!("translate({} {}) rotate(-90)", centre.x, centre.y),
-            );
-            tag
-        }
-        Shape::Line(points) => path(points, 'L'),
-        Shape::Wave(swings) => wave(swings),
-        Shape::Curve(controls) => path(controls, 'C'),
-        Shape::Strike(from, to) | Shape::Slope(from, to) => path(&[*from, *to], 'L'),
-        Shape::Symbol { symbol, at, degrees } => {
-            let mut tag = VTag::new("path");
-            tag.add_attribute("d", symbol.path());
-            tag.add_attribute(
-                "transform",
-                format!("translate({} {}) rotate({degrees})", at.x, at.y),
-            );
-            tag
-        }
-        Shape::Text(words) => text(words),
-    };
+        _ => {}
+    }
     tag.add_attribute("class", mark.class);
     tag
 }
 
-fn element(name: &'static str, numbers: &[(&'static str, i32)]) -> VTag {
-    let mut tag = VTag::new(name);
-    for (attribute, number) in numbers {
-        tag.add_attribute(attribute, px(number));
-    }
-    tag
-}
-
-fn rect_tag(Rect { x, y, width, height }: Rect) -> VTag {
-    element("rect", &[("x", x), ("y", y), ("width", width), ("height", height)])
-}
-
-/// Returns a path from the first point through the others, which `command` joins.
-fn path(points: &[Point], command: char) -> VTag {
-    let mut outline = String::new();
-    for (separator, Point { x, y }) in
-        ['M', command].into_iter().chain(std::iter::repeat(' ')).zip(points)
-    {
-        let _ = write!(outline, "{separator}{x} {y}");
-    }
-    let mut tag = VTag::new("path");
-    tag.add_attribute("d", outline);
-    tag
-}
-
-/// Returns a path of quadratic curves, which have the `swings` as their control points.
-fn wave(swings: &[Point]) -> VTag {
-    let mut outline = String::new();
-    for pair in swings.windows(2) {
-        let (Point { x, y }, next) = (pair[0], pair[1]);
-        let start = if outline.is_empty() { "M".to_owned() } else { format!("Q{x} {y} ") };
-        let [end_x, end_y] = [x + next.x, y + next.y].map(|sum| Tenths(f64::from(sum) / 2.0));
-        let _ = write!(outline, "{start}{end_x} {end_y}");
-    }
-    let mut tag = VTag::new("path");
-    tag.add_attribute("d", outline);
-    tag
-}
-
-fn text(text: &Text) -> VTag {
-    let x = if text.is_centred { text.area.centre().x } else { text.area.x };
-    let mut tag = element("text", &[("x", x), ("y", text.baseline())]);
-    if text.is_centred {
-        tag.add_attribute("text-anchor", "middle");
-    }
-    if text.font.size != Font::PLAIN.size {
-        tag.add_attribute("font-size", px(text.font.size));
-    }
-    if text.font.is_bold {
-        tag.add_attribute("font-weight", BOLD_WEIGHT);
-    }
-    tag.add_child(text.words.clone().into());
+fn element(shape: &Shape) -> VTag {
+    let mut tag = VTag::new(shape.element_name());
+    shape.attributes(&mut |name, value| tag.add_attribute(name, value));
     tag
 }

@@ -3,7 +3,7 @@ use super::drawing::{Canvas, canvas, rect, svg};
 use super::focus_sign::FocusSign;
 use super::pointer::click_on_lane;
 use crate::components::widgets::handlers::{filter_map_event, on_hover};
-use diagram::{Ground, LaneVm, Rect};
+use diagram::{LaneVm, Rect};
 use model::action::{Action, Hover};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -25,11 +25,6 @@ pub(super) struct LaneProps {
 pub(super) fn lane(LaneProps { lane, is_tab_stop, sign, dispatch }: &LaneProps) -> Html {
     let (head, node) = (&lane.head, lane.head.node);
     let opens = *sign == Some(FocusSign::ThinLine { opens: true });
-    let ground = match head.ground {
-        Ground::Plain => None,
-        Ground::Tinted => Some("is-tinted"),
-        Ground::Shaded => Some("is-shaded"),
-    };
     // The option is centred on the disc, where assistive technology clicks. Its ground overflows.
     let around_disc = Canvas {
         width: 2 * head.disc.x,
@@ -43,7 +38,7 @@ pub(super) fn lane(LaneProps { lane, is_tab_stop, sign, dispatch }: &LaneProps) 
         </>
     };
     html! {
-        <div class={classes!("lane", head.role.class(), ground, head.is_selected.then_some("is-selected"), head.is_thin.then_some("is-thin"))} data-lane={node.to_string()} data-opens={opens.then_some("")}>
+        <div class={classes!("lane", head.role.class(), head.ground.class(), head.is_selected.then_some("is-selected"), head.is_thin.then_some("is-thin"))} data-lane={node.to_string()} data-opens={opens.then_some("")}>
             <div role="option" tabindex={if *is_tab_stop { "0" } else { "-1" }} class="lane__head" aria-selected={head.is_selected.to_string()} title={head.title.clone()}
                 data-node={node.to_string()} onclick={filter_map_event(dispatch, |event: MouseEvent| click_on_lane(&event))}
                 onpointerenter={on_hover(dispatch, Some(Hover::Node(node)))} onpointerleave={on_hover(dispatch, None)}>

@@ -49,6 +49,8 @@ pub struct LessonContext {
     /// presenter has continued the run. The picture keeps that card's layout.
     pub destination: Option<Demand>,
     pub own_step: Option<OwnStep>,
+    /// Whether the picture is a stop of a figure. Its `destination` is the demand of all stops.
+    pub is_figure: bool,
     pub goal: Option<Goal>,
     pub disclosure: Disclosure,
     /// The message that a question of Predict is about.
@@ -76,6 +78,7 @@ impl LessonContext {
             shares_pane: false,
             destination: None,
             own_step: None,
+            is_figure: false,
             goal: None,
             disclosure: Disclosure::new(Quiz::None, Layers::ALL),
             asked_message: None,

@@ -1,6 +1,7 @@
 //! What the user has selected or points at, and what a click can do.
 use crate::content::call::CallChanges;
 use crate::content::inspected::Inspected;
+use crate::content::variables::Variables;
 use raft_core::{Index, NodeId};
 use std::ops::RangeInclusive;
 
@@ -33,6 +34,8 @@ pub struct SelectionContext {
     pub inspected: Inspected,
     /// Set if the picture shows the state at a call, and not the one after the step.
     pub call: Option<CallChanges>,
+    /// The variables of that call.
+    pub variables: Option<Variables>,
     /// The nodes that get a lane. `None` means all.
     pub shown_nodes: Option<Vec<NodeId>>,
     /// Whether the run accepts no input, for example because an etcd test script controls it.

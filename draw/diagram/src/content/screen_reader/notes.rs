@@ -9,6 +9,7 @@ use crate::content::lane::Lane;
 use crate::content::picture::Picture;
 use crate::content::places::{self, Places, State};
 use crate::content::side::Panel;
+use crate::content::variables::Slice;
 use cluster::view::NodeView;
 use i18n::{args, keys};
 
@@ -50,6 +51,11 @@ pub(super) fn notes(picture: &Picture, lane: &Lane, node: &NodeView) -> Vec<Stri
     }
     notes.extend(lane.ready.first().map(sentence));
     notes.extend(lane.call_changes.iter().filter_map(|it| it.first()).map(sentence));
+    if let Some(variables) = &lane.variables {
+        let slice = |it: &Slice| format!("{} {}", it.name, labels::range(it.span));
+        notes.extend(variables.slices.iter().map(|it| sentence(&slice(it))));
+        notes.extend(variables.carets.iter().map(|it| sentence(&it.label)));
+    }
     notes.extend(lane.backoff.iter().map(|backoff| rejected_indexes(context, backoff)));
     notes.extend(lane.deleted.iter().flat_map(|deleted| deleted_entries(context, deleted)));
     notes.extend(lane.places.iter().flat_map(|places| three_rows(context, places)));

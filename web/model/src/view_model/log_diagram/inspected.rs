@@ -161,7 +161,8 @@ pub(super) fn at_call(calls: &Calls, index: usize, at_call: &AtCall) -> Inspecte
             add_entries(&mut inspected, own, last_index(own), value);
         }
     }
-    if let Some(result) = call.result() {
+    // At one of its lines, the call has no result yet.
+    if let Some(result) = call.result().filter(|_| at_call.reached.is_none()) {
         add_entries(&mut inspected, own, last_index(own), result);
     }
     // Compacted entries have no cells to outline.

@@ -6,7 +6,7 @@ use crate::components::log_diagram::drawing::scaled;
 use crate::components::widgets::button::on_click;
 use crate::components::widgets::handlers::on_hover;
 use diagram::style::hue_class;
-use diagram::{MarkerKind, MessageVm, Scale, Symbol, Track};
+use diagram::{MessageVm, Scale, Symbol, Track};
 use model::action::{Action, Hover, Select};
 use std::rc::Rc;
 use web_sys::HtmlElement;
@@ -59,8 +59,7 @@ impl Component for Flight {
                 onclick={on_click(dispatch, Select::Message(vm.selects))}
                 onpointerenter={on_hover(dispatch, Some(Hover::Message(vm.id)))} onpointerleave={on_hover(dispatch, None)}>
                 <svg width={size.clone()} height={size} viewBox={format!("-{0} -{0} {SIZE} {SIZE}", SIZE / 2)}>
-                    // The route would show between the bars of these two, and blur them.
-                    if matches!(look.kind, MarkerKind::Held | MarkerKind::Snapshot) {
+                    if look.kind.has_ground() {
                         <circle class="marker__ground" r="7" />
                     }
                     <path class="marker" d={Symbol::Marker(look.kind).path()} transform={vm.track.is_upward().then_some("scale(1 -1)")} />

@@ -1,6 +1,5 @@
 //! Takes the look of each mark on the canvas from a sample element with the same classes, so the
 //! style sheets stay the only source of colours.
-use crate::components::log_diagram::drawing::classes;
 use diagram::style::Hue;
 use diagram::{Group, Mark};
 use std::rc::Rc;
@@ -60,7 +59,7 @@ fn sample(samples: &Element, group: &Group, mark: &Mark) -> Option<Brush> {
         parent.append_child(&child).ok()?;
         Some(child)
     };
-    let parent = add(samples, "g", &classes(group))?;
+    let parent = add(samples, "g", &group.classes())?;
     let style = computed_style(&add(&parent, "path", mark.class)?)?;
     let property = |name| style.get_property_value(name).unwrap_or_default();
     let colour = |name| Some(property(name)).filter(|value| value != "none");

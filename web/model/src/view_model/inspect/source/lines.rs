@@ -5,7 +5,7 @@ use super::values::{self, ValueVm};
 use crate::action::{Action, Code, Table};
 use crate::i18n::Locale;
 use crate::view_model::inspect::calls::values::arguments;
-use causes::calls::{Channel, Cursor, FunctionText, SourceTarget, StepCalls, call_name};
+use causes::calls::{Channel, Cursor, FunctionText, Reach, SourceTarget, StepCalls, call_name};
 use causes::{function, tables};
 use raft_core::calls::Call;
 use raft_core::calls::source::Place;
@@ -117,6 +117,8 @@ pub(super) struct Listing<'a> {
     callees: Vec<(usize, Place)>,
     /// Whether this is `node.run`, and etcd would have set `propc` to nil before this step.
     is_propc_nil: bool,
+    /// Set if only the values up to a line are shown.
+    reach: Option<Reach>,
 }
 
 impl<'a> Listing<'a> {
@@ -138,6 +140,7 @@ impl<'a> Listing<'a> {
             call,
             text,
             cursor_line: stop.line,
+            reach: None,
             callees: callees.filter_map(|at| Some((at, calls[at].details().site?.name))).collect(),
         }
     }
@@ -145,6 +148,12 @@ impl<'a> Listing<'a> {
     /// Shows the cursor on `line`, if given, even if stepping would not stop on that line.
     pub(super) fn with_cursor_on(self, line: Option<u32>) -> Self {
         Listing { cursor_line: line.unwrap_or(self.cursor_line), ..self }
+    }
+
+    /// Shows the cursor on the line that has run last, and no value that comes later.
+    pub(super) fn up_to(mut self, reach: Reach) -> Self {
+        self.callees.retain(|(index, _)| *index < reach.callees_end);
+        Listing { cursor_line: reach.line, reach: Some(reach), ..self }
     }
 
     pub(super) fn folded_count(&self) -> usize {
@@ -265,8 +274,13 @@ impl<'a> Listing<'a> {
         let mut callees = Vec::from_iter(on_line.map(|(index, _)| *index));
         callees.sort_with_key(Clone::clone);
         let callees = Vec::from_iter(callees.into_iter().map(|index| &self.step.calls[index]));
-        let line =
-            values::Line { call: self.call, text: self.text, number, code, callees: &callees };
+        let (mut notes, mut comparisons) =
+            (&self.call.notes[..], &self.call.details().comparisons[..]);
+        if let Some(reach) = self.reach {
+            (notes, comparisons) = (&notes[..reach.notes], &comparisons[..reach.comparisons]);
+        }
+        let (call, text, callees) = (self.call, self.text, &callees);
+        let line = values::Line { call, notes, comparisons, text, number, code, callees };
         let mut values = line.values(self.locale);
         // Match arms of `node.run` are named after their channels, such as `Propc` for `propc`.
         let channel = Channel::Prop.name();

@@ -40,6 +40,9 @@ impl ValueVm {
 /// A source line of a recorded call.
 pub(super) struct Line<'a> {
     pub call: &'a Call,
+    /// The call's notes and comparisons so far.
+    pub notes: &'a [Note],
+    pub comparisons: &'a [Comparison],
     pub text: FunctionText,
     pub number: u32,
     pub code: &'a str,
@@ -59,7 +62,7 @@ impl Line<'_> {
             NoteKind::Argument => self.text.first_line,
             _ => note.line,
         };
-        let notes = self.call.notes.iter().filter(|note| {
+        let notes = self.notes.iter().filter(|note| {
             note.kind != NoteKind::Result && line_of(note) == self.number && !is_repeated(note)
         });
         let places = group(notes, |note| (note.line, note.column));
@@ -79,7 +82,8 @@ impl Line<'_> {
             }
             values.push(value);
         }
-        if self.call.result().is_some() && self.text.exit_line(self.call) == self.number {
+        let has_result = self.notes.last().is_some_and(|note| note.kind == NoteKind::Result);
+        if has_result && self.text.exit_line(self.call) == self.number {
             values.extend(result_text(self.call, locale).map(ValueVm::plain));
         }
         if values.is_empty() {
@@ -124,7 +128,7 @@ impl Line<'_> {
     }
 
     fn comparisons(&self, locale: Locale) -> Vec<ValueVm> {
-        let all = self.call.details().comparisons.iter();
+        let all = self.comparisons.iter();
         let places = group(all.filter(|it| it.operator.line == self.number), |it| it.operator);
         let value = |comparison: &Comparison| {
             let [left, right] = comparison.operands.each_ref().map(brief_text);
