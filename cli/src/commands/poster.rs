@@ -4,6 +4,7 @@ use crate::out_file;
 use crate::outcome::Outcome;
 use crate::script::{check_completed, play_file, resolve_position};
 use clap::Args;
+use narration::format::Depth;
 use std::path::PathBuf;
 
 #[derive(Debug, Args)]
@@ -30,7 +31,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
         run.timeline.seek(position);
     }
     let name = file.file_stem().unwrap_or_default().to_string_lossy();
-    let picture = course::poster::svg(run.timeline.lab(), &name);
+    let picture = poster::draw(&run.timeline, &name, Depth::Paper, &[]);
     out_file::write_output(options.out.as_deref(), &picture)?;
     Ok(Outcome::Passed)
 }

@@ -1,11 +1,9 @@
-//! Teaching material: lessons, challenges and their grading, links that contain a run, and posters,
-//! which preview a run while the web app loads.
+//! Teaching material: lessons, challenges and their grading, and links that contain a run.
 //!
-//! This crate uses no browser APIs. Its only UI text is that of posters.
+//! This crate uses no browser APIs, and has no UI text.
 #![forbid(unsafe_code)]
 
 pub mod challenge;
 pub mod legacy_names;
 pub mod lesson;
 pub mod link;
-pub mod poster;

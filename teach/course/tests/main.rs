@@ -1,5 +1,4 @@
 //! Integration tests of the built-in lessons and challenges.
 mod exam_replays;
 mod fairness;
-mod posters;
 mod runs;

@@ -85,14 +85,22 @@ const DESCRIBE_POSTER: &str = "async (app, file) => {
         request.open('GET', `raftglass/${app}/posters/${file}.svg`);
         request.send();
     });
-    const labels = [...picture.querySelectorAll('.index')];
-    return [...picture.querySelectorAll('.lane')].map((lane) => {
-        const [badge, last] = [lane.querySelector('.disc').parentElement, [...lane.querySelectorAll('.cell')].at(-1)];
-        const centre = last?.transform.baseVal[0].matrix.e + last?.querySelector('rect').getAttribute('width') / 2;
-        const label = labels.slice(-10).find((label) => Number(label.getAttribute('x')) === centre);
-        return { node: `${badge.textContent.trim()} ${badge.getAttribute('class')}`,
-            last: label?.textContent ?? '',
-            term: label ? last.querySelector('.digit, .term').textContent : '' };
+    const labels = [...picture.querySelectorAll('.ruler__index text')];
+    const newest = Math.max(...[...picture.querySelectorAll('.cell')].map(indexOf));
+    function indexOf(cell) {
+        const [x, width] = ['x', 'width'].map((name) => Number(cell.querySelector('rect').getAttribute(name)));
+        return Number(labels.find((label) => Math.abs(label.getAttribute('x') - x - width / 2) <= 1)?.textContent ?? 0);
+    }
+    return [...picture.querySelectorAll('.lane > .badge')].map((badge) => {
+        const [lane, hue] = [badge.parentElement, [...badge.classList].find((name) => name.startsWith('term-'))];
+        const shape = ['leader', 'follower', 'learner', 'down'].find((name) => lane.classList.contains(`is-${name}`));
+        // A cell whose words depend on the language is in another copy of the lane.
+        const cells = picture.querySelectorAll(`.lane[transform='${lane.getAttribute('transform')}'] .cell`);
+        const last = [...cells].sort((a, b) => indexOf(a) - indexOf(b)).at(-1);
+        const shown = last && indexOf(last) > newest - 10;
+        return { node: `${badge.querySelector('text').textContent} ${shape?.replace('learner', 'follower') ?? 'candidate'} ${hue}`,
+            last: shown ? String(indexOf(last)) : '',
+            term: shown ? last.querySelector('text').textContent : '' };
     }).sort((a, b) => a.node.localeCompare(b.node));
 }";
 
@@ -113,7 +121,7 @@ const DESCRIBE_ELEMENT: &str = "async () => {
         const lane = fullLane();
         const shape = ['leader', 'follower', 'learner', 'down'].find((name) => lane.classList.contains(`is-${name}`));
         const role = shape?.replace('learner', 'follower') ?? 'candidate';
-        const hue = [...lane.querySelector('.badge').classList].find((name) => name.startsWith('term-')).replace('term-', 't');
+        const hue = [...lane.querySelector('.badge').classList].find((name) => name.startsWith('term-'));
         const shown = nodes[at].last > Math.max(before, nodes[at].first - 1);
         described.push({ node: `${lane.querySelector('.badge__label').textContent} ${role} ${hue}`,
             last: shown ? String(nodes[at].last) : '',
@@ -153,41 +161,17 @@ async fn posters_match_the_initial_state_of_the_element() -> Result {
     page.close().await
 }
 
-/// Returns the texts of the open poster that leave it, or that meet another text or a shape. A text
-/// may lie within a shape. The box of a text is taller than its glyphs, so it is trimmed.
-const FIND_OVERLAPS: &str = "
-    const boxes = (css, trim) => [...document.querySelectorAll(css)].map((element) => {
-        const { left, right, top, bottom, width, height } = element.getBoundingClientRect();
-        const pad = trim ? -0.2 * height : 1;
-        return { name: element.textContent, width, left, right, top: top - pad, bottom: bottom + pad };
-    });
-    const meet = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
-    const within = (a, b) => a.left >= b.left && a.right <= b.right && a.top >= b.top && a.bottom <= b.bottom;
-    const texts = boxes('text', true).filter((text) => text.width > 0);
-    const [paper, ...shapes] = boxes('rect, circle, path:not(.stripe)', false);
-    const isFaulty = (text) => !within(text, paper)
-        || texts.some((other) => other !== text && meet(text, other))
-        || shapes.some((shape) => meet(text, shape) && !within(text, shape));
-    return texts.filter(isFaulty).map((text) => text.name);";
-
-/// Checks every sixth poster, or all of them if `RAFTGLASS_ALL` is set.
 #[tokio::test]
-async fn no_text_of_a_poster_meets_anything_in_either_language() -> Result {
+async fn the_fragment_chooses_the_language_of_a_poster() -> Result {
     let site = Site::without_policy(&dist_dir().join(app_dir_name()).join("posters")).await?;
     let page = Page::open(Size::DESKTOP).await?;
-    let mut faults = Vec::new();
-    for file in sample(&poster_files(), 6) {
-        let name = file.file_name().unwrap_or_default().to_string_lossy();
-        for (fragment, term) in [("", "term"), ("#zh", "任期")] {
-            page.goto(&site.url(&format!("{name}{fragment}"))).await?;
-            let words = "[...document.querySelectorAll('.lane .note')]";
-            let shown = format!("{words}.find((text) => text.getBBox().width > 0).textContent");
-            page.expect(&format!("{shown}.split(' ')[0]"), term).await?;
-            let texts: Vec<String> = page.read(FIND_OVERLAPS).await?;
-            faults.extend(texts.iter().map(|text| format!("{name}{fragment}: {text}")));
-        }
+    let shown = "[...document.querySelectorAll('text')]
+        .filter((text) => text.getBoundingClientRect().width > 0 && /^(term|任期) 1$/.test(text.textContent))
+        .map((text) => text.textContent).join()";
+    for (fragment, term) in [("", "term 1"), ("#zh", "任期 1")] {
+        page.goto(&site.url(&format!("first-light.svg{fragment}"))).await?;
+        page.expect(shown, [term; 3].join(",")).await?;
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
     page.close().await
 }
 

@@ -16,14 +16,15 @@ fn small_posters_are_written_for_lessons_challenges_and_scenarios() {
     assert!(poster("07").contains(">n3</text>"));
     assert!(poster("08").contains(">n5</text>"));
     assert!(poster("01-two-leaders").contains(">n3</text>"));
-    assert!(poster("first-light").contains(r#"class="leader"#));
+    assert!(poster("first-light").contains("is-leader"));
     assert!(poster("without-quorum-size").contains(">n2</text>"));
     // The first card of lesson 1 hides the commit index, and lesson 5 has the etcd view.
     assert!(!poster("01").contains("commit") && poster("first-light").contains(">commitIndex "));
     assert!(poster("05").contains(">committed "));
-    // A visit loads a poster first, so posters must stay small.
+    // A visit loads a poster first, so its compressed download must stay small.
     for file in fs::read_dir(&directory).expect("the directory should exist").flatten() {
-        let size = file.metadata().expect("the poster should have metadata").len();
-        assert!(size < 24_000, "{:?} has {size} bytes", file.file_name());
+        let poster = fs::read(file.path()).expect("the poster should be readable");
+        let size = miniz_oxide::deflate::compress_to_vec(&poster, 6).len();
+        assert!(size < 4_000, "{:?} has {size} bytes", file.file_name());
     }
 }

@@ -4,7 +4,6 @@
 
 use course::legacy_names;
 use course::lesson::{self, CardAnchor, Kind};
-use course::poster::{self, Contents};
 use i18n::Depth;
 use script::library;
 use script::{Run, ScriptError};
@@ -82,7 +81,7 @@ fn scenario_poster(id: &str) -> Result<String, String> {
     let source = library::source(id).unwrap_or_default();
     let run = script::play(source, &library::default_options(id)).map_err(join_errors(id))?;
     let view = if id == START_PAGE { Depth::Etcd } else { Depth::Paper };
-    Ok(poster::svg_with(run.timeline.lab(), id, &Contents::all(view)))
+    Ok(poster::draw(&run.timeline, id, view, &[]))
 }
 
 /// Draws the first card of a lesson or challenge, without the layers that this card hides.
@@ -92,9 +91,9 @@ fn lesson_poster(name: &str, source: &str, text: &str) -> Result<String, String>
     let first = cards.first().ok_or_else(|| format!("{name}: expected a card, found none"))?;
     run.timeline.seek(first.position);
     let cues = script::diagram_cues(source, &run).into_iter();
-    let hidden = cues.filter(|cue| cue.line < first.line).flat_map(|cue| cue.hidden).collect();
-    let contents = Contents { view: first_view(source, text, &run, &cards), hidden };
-    Ok(poster::svg_with(run.timeline.lab(), name, &contents))
+    let hidden = cues.filter(|cue| cue.line < first.line).flat_map(|cue| cue.hidden);
+    let view = first_view(source, text, &run, &cards);
+    Ok(poster::draw(&run.timeline, name, view, &Vec::from_iter(hidden)))
 }
 
 /// Returns the view of the first card, by the rules in `docs/lessons.md`.
