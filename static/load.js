@@ -7,7 +7,7 @@ export const BASE = new URL('.', import.meta.url).href;
 export const PACKAGE_PARTS = document.querySelector('meta[name=raftglass-package]')?.content.split(' ');
 
 /** Options with which the page does not open in the state that the posters show. */
-const WITHOUT_POSTER = ['path', 'src', 'link', 'step', 'seed', 'nodes', 'probe', 'practice'];
+const WITHOUT_POSTER = ['path', 'src', 'link', 'step', 'seed', 'nodes', 'probe', 'practice', 'figure'];
 
 /** The address of the poster for these options, or null. The fragment selects the poster's Chinese words. */
 export const poster = (options, chinese) => {

@@ -49,6 +49,10 @@ export interface Options {
   diagram?: 'logs' | 'storage' | 'backoff' | 'network';
   /** The nodes that the diagram draws in full, such as `1,3`. */
   'focus-nodes'?: string;
+  /** Shows only a figure of these steps, such as `'40..55'`. With `call` or `diagram: 'backoff'`, it needs no range. */
+  figure?: string | boolean;
+  /** The caption of a figure, as plain text. */
+  caption?: string;
   /** The tab to open. The default is the tab of `call` or `field`, if one is set. */
   tab?: 'network' | 'history' | 'calls' | 'message' | 'progress' | 'node' | 'quorum' | 'clients' | 'chart' | 'safety';
   /** The call to select: `MaybeDecrTo`, or `send:2` for the second call of `send` in the step. */
@@ -128,7 +132,7 @@ export interface Glass {
   /** Returns a URL fragment that opens the current step, `#r1.…`. */
   link(): Promise<Answer<string>>;
   /** Returns the current step as text (the default) or SVG, or the run as a script. */
-  export(kind?: 'text' | 'svg' | 'script'): Promise<Answer<string>>;
+  export(kind?: 'text' | 'svg' | 'script' | 'figure'): Promise<Answer<string>>;
 }
 
 export class RaftGlass extends HTMLElement {

@@ -12,10 +12,11 @@ for (const [family, file] of [['Raftglass Sans', 'inter'], ['Raftglass Mono', 'j
 }
 /** Attributes that are passed to the page as options. */
 export const NAMES = ['lesson', 'path', 'scenario', 'src', 'link', 'mark', 'step', 'seed', 'nodes', 'probe', 'depth', 'panes',
-  'controls', 'theme', 'locale', 'autoplay', 'speed', 'readonly', 'tab', 'call', 'field', 'diagram', 'focus-nodes', 'predict', 'question', 'practice', 'v', 'attempt', 'answers', 'state', 'slide'];
+  'controls', 'theme', 'locale', 'autoplay', 'speed', 'readonly', 'tab', 'call', 'field', 'diagram', 'focus-nodes', 'predict', 'question', 'practice', 'v', 'attempt', 'answers', 'state', 'slide',
+  'figure', 'caption'];
 /** Attributes that select the run: `load` replaces all of them. */
 const RUN_ATTRIBUTES = ['lesson', 'path', 'scenario', 'src', 'link', 'mark', 'step', 'seed', 'nodes', 'probe', 'call', 'field', 'diagram', 'focus-nodes',
-  'predict', 'question', 'practice', 'v', 'attempt', 'answers', 'state', 'slide'];
+  'predict', 'question', 'practice', 'v', 'attempt', 'answers', 'state', 'slide', 'figure', 'caption'];
 const CALLS = ['play', 'pause', 'step', 'back', 'seek', 'input', 'state', 'link', 'export'];
 /** Distance from the viewport at which an element starts to load. */
 const MARGIN = '300px';
@@ -78,6 +79,7 @@ export class RaftGlass extends HTMLElement {
   #openingProblem;
   #isOpening = false;
   #contentHeight = new ContentHeight();
+  #figureHeight;
   #measureRequest = 0;
   /** The position of the step that is drawn, once the app has reported one. */
   #position;
@@ -185,13 +187,14 @@ export class RaftGlass extends HTMLElement {
     printed.className = 'raftglass-printed';
     printed.hidden = true; // except on paper
     this.#root.replaceChildren(...styles, printed, room, waiting, stage);
+    this.#figureHeight = undefined;
     this.#setHeight(this.hasAttribute('puzzle') ? PUZZLE_HEIGHT : this.#initialHeight());
     this.#labelForPrint();
     this.#pressKept = keepKeys(waiting);
   }
 
   #initialHeight() {
-    const isReduced = this.hasAttribute('panes') || this.getAttribute('controls') === 'mini';
+    const isReduced = this.hasAttribute('panes') || this.hasAttribute('figure') || this.getAttribute('controls') === 'mini';
     return isReduced ? REDUCED_HEIGHT : HEIGHT;
   }
 
@@ -402,11 +405,23 @@ export class RaftGlass extends HTMLElement {
     const page = this.#root.querySelector('.part');
     const width = this.clientWidth;
     if (!page || width === 0) return;
+    const figure = page.querySelector('.is-figure > .figure');
+    if (figure) return this.#fitFigure(figure.offsetTop + figure.offsetHeight);
+    this.#figureHeight = undefined;
     const height = this.#contentHeight.update(this.#stage(), page, width, cause);
     if (height === undefined) return;
     // A deck scales its slides, and has centred this one by now. A taller element would leave the screen.
     const isOnSlide = Math.abs(this.getBoundingClientRect().width - this.offsetWidth) > 1;
     this.#setHeight(isOnSlide ? this.#initialHeight() : Math.max(this.#initialHeight(), height));
+    this.#emit('resize', { height });
+  }
+
+  /** A figure takes the height of its content, even in a lower window, because nothing in it scrolls. */
+  #fitFigure(height) {
+    if (height === this.#figureHeight) return;
+    this.#figureHeight = height;
+    this.#contentHeight.forget();
+    this.#root.querySelector('.raftglass-room').style.height = `${height}px`;
     this.#emit('resize', { height });
   }
 

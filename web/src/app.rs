@@ -241,7 +241,7 @@ impl Component for App {
                     let before = self.store.revision;
                     self.catch_up_with_other_tabs(ctx);
                     let result = api::execute(&mut self.store, call);
-                    reply(result.and_then(|output| self.output_to_js(output)));
+                    self.reply(result, reply);
                     let effects = self.store.take_effects();
                     self.after_update(ctx, before, effects)
                 }

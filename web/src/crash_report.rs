@@ -72,6 +72,7 @@ fn describe(action: &Action) -> String {
         Action::Lecture(_) => "Lecture".to_owned(),
         Action::Predict(_) => "Predict".to_owned(),
         Action::View(_) => "View".to_owned(),
+        Action::Figure(_) => "Figure".to_owned(),
         Action::Export(_) => "Export".to_owned(),
         Action::SetOptions { .. } => "Host".to_owned(),
     };

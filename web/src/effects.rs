@@ -4,6 +4,7 @@ pub(crate) mod back_button;
 pub(crate) mod dropped;
 pub(crate) mod files;
 pub(crate) mod focus_keeper;
+pub(crate) mod fonts;
 pub(crate) mod image;
 pub(crate) mod key_events;
 pub(crate) mod lessons;
@@ -78,4 +79,13 @@ pub(crate) fn replace_url(url: &str) -> Option<()> {
     }
     let history = window()?.history().ok()?;
     history.replace_state_with_url(&history.state().ok()?, "", Some(url)).ok()
+}
+
+/// Returns the elements inside `root` that a CSS selector matches.
+fn find_all(root: &Element, selector: &str) -> Vec<Element> {
+    let Ok(found) = root.query_selector_all(selector) else {
+        return Vec::new();
+    };
+    let elements = (0..found.length()).filter_map(|at| found.get(at)?.dyn_into().ok());
+    elements.collect()
 }

@@ -48,7 +48,7 @@ const ELEMENT: &str = "import './app/content-height.js';\nimport './app/load.js'
 
 /// The style sheets of the app in the order of the cascade, each with whether another page loads it
 /// too. The app loads them as the one file `app.css`, which compresses better.
-const STYLE_SHEETS: [(&str, bool); 18] = [
+const STYLE_SHEETS: [(&str, bool); 19] = [
     ("tokens.css", true),
     ("base.css", true),
     ("components.css", true),
@@ -67,6 +67,7 @@ const STYLE_SHEETS: [(&str, bool); 18] = [
     ("lecture.css", false),
     ("embedded-run.css", false),
     ("question.css", false),
+    ("figure.css", true),
 ];
 
 /// Compiler options that make a module compress better.

@@ -47,11 +47,12 @@ const PAGES: [(&str, &[&str]); 2] = [
 ];
 
 /// How the names of the assets start that nothing in a package loads.
-const UNUSED: [&str; 14] = [
+const UNUSED: [&str; 15] = [
     "posters/",
     // `THIRD-PARTY-LICENSES.txt` has the same text.
     "fonts/OFL.txt",
     "embed.",
+    "figure",
     "frame.js",
     "inspector/examples.",
     "inspector/library.",

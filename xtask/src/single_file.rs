@@ -26,6 +26,9 @@ const EMBEDDED_FILES: &str = include_str!("inside.js");
 const IMPORT: &str =
     "import { BASE, cacheLater, keepKeys, load, poster, trouble } from './load.js';\n";
 
+/// The files that a downloaded figure contains.
+const OF_FIGURES: [&str; 3] = ["tokens.css", "figure.css", "figure-player.js"];
+
 /// Writes the site in `dist` as one HTML file at `to`, by default `raftglass.html` in `dist`.
 pub(crate) fn write(dist: &Path, to: Option<PathBuf>) -> Result<()> {
     let to = to.unwrap_or_else(|| dist.join("raftglass.html"));
@@ -40,7 +43,7 @@ pub(crate) fn write(dist: &Path, to: Option<PathBuf>) -> Result<()> {
     let mut texts = serde_json::Map::new();
     for name in files_in(&dist.join(&app))? {
         let dirs = ["lessons/", "challenges/", "scenarios/", "locales/", "inspector/"];
-        if dirs.iter().any(|dir| name.starts_with(dir)) {
+        if dirs.iter().any(|dir| name.starts_with(dir)) || OF_FIGURES.contains(&&*name) {
             texts.insert(name.clone(), read(&format!("{app}/{name}"))?.into());
         }
     }

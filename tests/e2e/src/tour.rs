@@ -183,7 +183,7 @@ pub const STEPS: &[Step] = &[
     Shows("[data-name=undo]", "Undo reconnection"),
     // Share a step
     Click("share", "Share"),
-    Shows("[data-name=share-dialog]", "Embed in a page"),
+    Shows("[data-name=share-dialog]", "Embed the app in a page"),
     // Run an experiment
     Keys("Escape Escape"),
     Click("home-page", "Raftglass"),

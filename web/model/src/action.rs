@@ -4,6 +4,7 @@
 //! exhaustively, so a forgotten case does not compile.
 
 mod export;
+mod figure;
 mod lecture;
 mod panel;
 mod study;
@@ -34,6 +35,7 @@ use timeline::EventFilter;
 pub use causes::calls::Stride;
 pub use causes::tables::Table;
 pub use export::{Export, ShareFormat};
+pub use figure::{FigureAction, RangeEnd};
 pub use lecture::{Addition, EditedText, Lecture, SlideEdit, TextField};
 pub use panel::Panel;
 pub use study::{Deletion, Predict, Study};
@@ -54,6 +56,7 @@ pub enum Action {
     Lecture(Lecture),
     Predict(Predict),
     View(View),
+    Figure(FigureAction),
     Export(Export),
     /// The host page changed the options. If `is_new_run` is false, only the appearance and the
     /// speed change.
@@ -472,6 +475,12 @@ macro_rules! groups {
     )* };
 }
 groups!(Time, Select, Code, Why, Client, Command, Run, Study, Lecture, Predict, View, Export);
+
+impl From<FigureAction> for Action {
+    fn from(action: FigureAction) -> Self {
+        Action::Figure(action)
+    }
+}
 
 impl From<Input> for Action {
     fn from(input: Input) -> Self {

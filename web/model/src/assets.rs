@@ -1,5 +1,5 @@
 //! Assets that are fetched on demand: translations, scenario scripts, and the inspector's texts.
-use crate::action::{Action, Code, Run, View};
+use crate::action::{Action, Code, Run, Table, View};
 use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::base::lines::Lines;
@@ -16,8 +16,7 @@ pub fn missing_file(action: &Action, store: &Store) -> Option<String> {
     match action {
         Action::View(View::Locale(locale)) => unfetched_locale_file(*locale),
         Action::SetOptions { options, .. } => for_options(options, None).pop(),
-        Action::View(View::LoadTexts(table)) => (!tables::is_loaded(*table, store.locale()))
-            .then(|| tables::file(*table, store.locale())),
+        Action::View(View::LoadTexts(table)) => unfetched_table_file(*table, store.locale()),
         Action::Run(Run::LoadScenario(id) | Run::OpenScenario(id)) => unfetched_script_file(id),
         Action::Run(Run::WatchTransitions) => unfetched_script_file(TRANSITIONS_SCENARIO),
         Action::Code(Code::OpenExample(query)) => for_options(&example_options(query), None).pop(),
@@ -41,7 +40,12 @@ pub fn for_options(options: &Options, preferred: Option<Locale>) -> Vec<String> 
     let texts = options.locale.or(preferred).and_then(unfetched_locale_file);
     let script = options.scenario.as_deref().and_then(unfetched_script_file);
     let lines = options.link.as_ref().map(ScreenState::lines_of).unwrap_or_default();
-    texts.into_iter().chain(script).chain(unfetched_source(Lines(&lines))).collect()
+    // The stops of a call's figure are the lines of its source.
+    let locale = options.locale.or(preferred).unwrap_or(Locale::EN);
+    let is_call_figure = options.figure.is_wanted && options.inspection.call.is_some();
+    let tables = [Table::Source, Table::Functions].into_iter().filter(|_| is_call_figure);
+    let tables = tables.filter_map(|table| unfetched_table_file(table, locale));
+    texts.into_iter().chain(script).chain(unfetched_source(Lines(&lines))).chain(tables).collect()
 }
 
 /// Returns the paths of the unfetched assets that a reload needs to restore this text.
@@ -73,6 +77,10 @@ pub fn add(name: &str, text: &str) -> bool {
 /// Returns the path of the locale's texts, unless they are loaded.
 fn unfetched_locale_file(locale: Locale) -> Option<String> {
     (!locale.is_loaded()).then(|| locale.file())
+}
+
+fn unfetched_table_file(table: Table, locale: Locale) -> Option<String> {
+    (!tables::is_loaded(table, locale)).then(|| tables::file(table, locale))
 }
 
 /// Returns the path of the scenario's script, unless it is loaded.

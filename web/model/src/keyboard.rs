@@ -266,6 +266,10 @@ pub fn is_applicable(store: &Store, action: &Action) -> bool {
     let is_own_slide = store.screen().is_on_own_slide();
     match action {
         _ if store.pending_restore.is_some() => return *action == View::Escape.into(),
+        _ if store.is_figure() => {
+            let steps = [Time::Step, Time::Back, Time::Home, Time::End, Time::TogglePlay];
+            return matches!(action, Action::Time(time) if steps.contains(time));
+        }
         Action::View(View::Open(Panel::SlideList)) => {
             return store.lectures.open.is_some() || offers.lecture.lists_cards;
         }

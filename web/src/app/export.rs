@@ -2,12 +2,14 @@
 
 use super::{App, Msg};
 use crate::effects::storage::WebStorage;
-use crate::effects::{self, files, image, packager};
+use crate::effects::{self, files, fonts, image, lessons, packager};
+use diagram::Still;
 use gloo_timers::callback::Timeout;
 use model::action::{Export, Time, View};
 use model::i18n::{Key, keys};
 use model::view_model::learn::lesson;
 use model::view_model::share;
+use model::view_model::share::figure::file::FigureFile;
 use model::view_model::share::text;
 use web_sys::Element;
 use yew::Context;
@@ -19,21 +21,21 @@ impl App {
     pub(super) fn export(&self, ctx: &Context<Self>, export: Export) -> Result<(), Key> {
         let store = &self.store;
         let root: Element = self.root.cast().ok_or(keys::NOTICE_NO_PICTURE)?;
-        let svg = || {
-            image::svg(&root, &text::caption(store), image::Width::OfContent)
-                .ok_or(keys::NOTICE_NO_PICTURE)
-        };
         let download = |name, text: &str| files::download_text(&root, name, "text/plain", text);
         let url = |end: &str| store.view.app_url.clone() + end;
         match export {
-            // Moving markers can be on a canvas, which a picture does not copy.
+            // A picture leaves out the markers that are moving.
             Export::Svg | Export::Png if store.playback.is_playing() => {
                 let link = ctx.link().clone();
                 link.send_message(Msg::Dispatch(Time::TogglePlay.into()));
                 Timeout::new(0, move || link.send_message(Msg::Dispatch(export.into()))).forget();
             }
             Export::Svg | Export::Png => {
-                let (svg, base) = (svg()?, store.view.base_url.clone());
+                let mut diagrams = share::picture::diagrams(store);
+                diagrams.iter_mut().for_each(Still::trim_width);
+                let svg = image::svg(&root, &diagrams, &text::caption(store));
+                let (svg, base) =
+                    (svg.ok_or(keys::NOTICE_NO_PICTURE)?, store.view.base_url.clone());
                 wasm_bindgen_futures::spawn_local(async move {
                     let svg = svg.with_fonts(&base).await;
                     if export == Export::Svg {
@@ -43,6 +45,7 @@ impl App {
                     }
                 });
             }
+            Export::Figure => self.download_figure(ctx, root).ok_or(keys::NOTICE_NO_PICTURE)?,
             Export::Text => {
                 self.copy(ctx, text::describe_state(store.scene(), &store.study, &store.view))
             }
@@ -74,14 +77,25 @@ impl App {
                 .screen()
                 .share_query(&store.playback)
                 .or(Err(keys::NOTICE_TOO_LONG))?)),
-            Export::Share(shared) => {
-                let mut texts = share::snippets(store).into_iter().flatten();
-                let (_, text) =
-                    texts.find(|(form, _)| *form == shared).ok_or(keys::NOTICE_TOO_LONG)?;
-                self.copy(ctx, text);
+            Export::Share(format) => {
+                self.copy(ctx, share::text_to_copy(store, format).ok_or(keys::NOTICE_TOO_LONG)?)
             }
         }
         Ok(())
+    }
+
+    fn download_figure(&self, ctx: &Context<Self>, root: Element) -> Option<()> {
+        let (file, base) = (FigureFile::new(&self.store).ok()?, self.store.view.base_url.clone());
+        let link = ctx.link().clone();
+        self.send(View::Notify(keys::FIGURE_PREPARING));
+        wasm_bindgen_futures::spawn_local(async move {
+            match figure_html(&file, &base).await {
+                Some(html) => files::download_text(&root, &file.name(), "text/html", &html),
+                None => link.send_message(Msg::Dispatch(View::AssetFetchFailed.into())),
+            }
+            link.send_message(Msg::Dispatch(View::Withdraw(keys::FIGURE_PREPARING).into()));
+        });
+        Some(())
     }
 
     /// Copies text to the clipboard and reports the outcome in a notice.
@@ -96,4 +110,15 @@ impl App {
             Msg::Dispatch(View::Notify(key).into())
         });
     }
+}
+
+/// Fetches the parts that every figure has, and writes its file. `base` is the URL of the app's
+/// assets.
+pub(super) async fn figure_html(file: &FigureFile, base: &str) -> Option<String> {
+    let fetch = |name| lessons::fetch_text(format!("{base}{name}"));
+    let mut css = fonts::rules(base, file.has_code()).await?;
+    for name in ["tokens.css", "figure.css"] {
+        css += &fetch(name).await?;
+    }
+    Some(file.write(&css, &fetch("figure-player.js").await?))
 }

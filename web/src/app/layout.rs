@@ -110,7 +110,8 @@ pub(crate) fn render(
                 { for layout.slide_list_sheet() }
             }
             if let Some(vm) = menu { <NodeMenu ..layout.props(vm) /> }
-            { redraw.part(Part::Text, html! { <LiveRegion {topics} /> }) }
+            // A figure announces its stops by itself.
+            if !store.is_figure() { { redraw.part(Part::Text, html! { <LiveRegion {topics} /> }) } }
             if store.view.presentation.black_screen {
                 <button type="button" class="black-screen" data-name="black-screen" aria-label={store.text(keys::PRESENT_WHITE)}
                     onclick={on_click(dispatch, View::ToggleBlackScreen)}></button>
@@ -152,6 +153,7 @@ impl Layout<'_> {
             self.has_slide_column().then_some("has-slide-column"),
             self.has_top_bar().then_some("has-top-bar"),
             (self.network_place == Some(NetworkPlace::Main)).then_some("shows-network"),
+            self.store.is_figure().then_some("is-figure"),
             view.prefs.large_text.then_some("big"),
             self.has_card_below().then_some("card-below"),
             view.prefs.ignores_characters.then_some("no-character-keys"),
@@ -201,9 +203,10 @@ impl Layout<'_> {
         self.card.is_some() && self.offers.study.is_card_below
     }
 
-    /// Renders the presentation, embed or full layout.
+    /// Renders a figure, or the presentation, embed or full layout.
     fn content(&self) -> Html {
         match self.offers.page.layout {
+            _ if self.store.is_figure() => html! { <>{ self.notices() }{ for self.figure() }</> },
             PageLayout::TitleSlide => self.title_slide_alone(),
             PageLayout::Presentation => self.presentation(),
             PageLayout::Embed => self.embedded(),

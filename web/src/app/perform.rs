@@ -1,7 +1,8 @@
 //! Performs the store's effects and turns their results into actions.
 
+use super::export::figure_html;
 use super::slide_export::Job;
-use super::{App, Msg, is_new_run};
+use super::{App, Msg, Reply, is_new_run};
 use crate::effects::dropped::{self, Dropped};
 use crate::effects::lessons::{self, Loaded};
 use crate::effects::speaker::{SpeakerRequest, SpeakerWindow};
@@ -15,10 +16,11 @@ use model::i18n::keys;
 use model::slide_export::Slides;
 use model::store::Store;
 use model::view_model::lecture::speaker::{self, SpeakerVm};
+use model::view_model::share;
+use model::view_model::share::figure::file::FigureFile;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
-use web_sys::Element;
 use yew::Context;
 
 impl App {
@@ -155,16 +157,34 @@ impl App {
         }
     }
 
-    /// Converts the result of a host API call to a JavaScript value, rendering the SVG if one was
-    /// requested.
-    pub(super) fn output_to_js(&self, output: Output) -> Result<JsValue, ApiError> {
-        let Output::Svg(caption) = output else {
-            return Ok(events::to_js(&output));
-        };
-        let root = self.root.cast::<Element>();
-        let svg = root.and_then(|root| image::svg(&root, &caption, image::Width::OfPane));
-        let error = || ApiError::new("no-picture", "the diagram cannot be exported");
-        svg.map(|svg| svg.text.into()).ok_or_else(error)
+    /// Passes the result of a host API call to `reply`, after drawing the picture or writing the
+    /// figure that it has asked for.
+    pub(super) fn reply(&self, result: Result<Output, ApiError>, reply: Reply) {
+        match result {
+            Ok(Output::Svg(caption)) => {
+                let error = || ApiError::new("no-picture", "the diagram cannot be exported");
+                reply(self.picture(&caption).map(JsValue::from).ok_or_else(error));
+            }
+            Ok(Output::Figure) => {
+                let file = match FigureFile::new(&self.store) {
+                    Ok(file) => file,
+                    Err(why) => return reply(Err(ApiError::new("no-picture", why))),
+                };
+                let base = self.store.view.base_url.clone();
+                wasm_bindgen_futures::spawn_local(async move {
+                    let error =
+                        || ApiError::new("rest", "a part of the figure could not be loaded");
+                    reply(figure_html(&file, &base).await.map(JsValue::from).ok_or_else(error));
+                });
+            }
+            result => reply(result.map(|output| events::to_js(&output))),
+        }
+    }
+
+    /// Returns the diagrams on the screen as SVG text, which has the same size at every step.
+    fn picture(&self, caption: &[String]) -> Option<String> {
+        let diagrams = share::picture::diagrams(&self.store);
+        Some(image::svg(&self.root.cast()?, &diagrams, caption)?.text)
     }
 
     /// Dispatches an action through the component's message queue.
@@ -241,15 +261,12 @@ impl App {
     /// Sends the current notes and diagram to the speaker window if an update is due.
     pub(super) fn update_speaker(&mut self) {
         let playing = self.store.playback.is_playing();
-        if let Some(window) = &mut self.speaker
-            && window.needs_update(playing)
-        {
-            let svg =
-                self.root.cast().and_then(|root| image::svg(&root, &[], image::Width::OfPane));
-            window.update(&SpeakerVm {
-                picture: svg.map_or_else(String::new, |svg| svg.text),
-                ..speaker::speaker(&self.store)
-            });
+        if !self.speaker.as_ref().is_some_and(|window| window.needs_update(playing)) {
+            return;
+        }
+        let picture = self.picture(&[]).unwrap_or_default();
+        if let Some(window) = &mut self.speaker {
+            window.update(&SpeakerVm { picture, ..speaker::speaker(&self.store) });
         }
     }
 }

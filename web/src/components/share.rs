@@ -1,5 +1,6 @@
 //! The panel for sharing the current position or lecture.
 
+pub(crate) mod figure;
 pub(crate) mod handout;
 pub(crate) mod slides;
 
@@ -27,14 +28,28 @@ const MARKUP: [ShareFormat; 4] = [
 /// Renders the share panel: the link, and below it the other ways to share, each folded.
 pub(crate) fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
-    let exports_title =
-        if vm.is_lecture { keys::SHARE_EXPORTS_LECTURE } else { keys::SHARE_EXPORTS };
+    // The form of a figure needs the whole panel.
+    let has_others = vm.figure_form.is_none();
     let body = html! {
         <>
-            { link(props) }
-            if !vm.add_offers.is_empty() {
+            if has_others { { link(props) } }
+            if has_others && !vm.add_offers.is_empty() {
                 <div class="deeds">{ for vm.add_offers.iter().map(|offer| add_button(offer).render(&props.dispatch)) }</div>
             }
+            if vm.offers_figure { { figure::form::fold(props) } }
+            if has_others { { other_ways(props) } }
+        </>
+    };
+    let title = if vm.is_lecture { keys::SHARE_LECTURE_TITLE } else { keys::SHARE_TITLE };
+    props.panel("share", "share-dialog", title, body)
+}
+
+fn other_ways(props: &Props) -> Html {
+    let vm = &*props.vm;
+    let exports_title =
+        if vm.is_lecture { keys::SHARE_EXPORTS_LECTURE } else { keys::SHARE_EXPORTS };
+    html! {
+        <>
             if !vm.rows.is_empty() {
                 { fold("fold-embed", props.text(keys::SHARE_EMBEDDING), embed_code(props)) }
             }
@@ -46,9 +61,7 @@ pub(crate) fn panel(props: &Props) -> Html {
                 { qr_code(code, &props.text(keys::SHARE_CODE)) }
             }
         </>
-    };
-    let title = if vm.is_lecture { keys::SHARE_LECTURE_TITLE } else { keys::SHARE_TITLE };
-    props.panel("share", "share-dialog", title, body)
+    }
 }
 
 fn add_button(offer: &OfferVm) -> Button {

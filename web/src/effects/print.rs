@@ -1,5 +1,5 @@
 //! Fits the content of printed pages to their fixed size.
-use super::image::find_all;
+use super::find_all;
 use js_sys::{Promise, Reflect};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;

@@ -28,6 +28,7 @@ pub(crate) enum Call {
     ExportScript,
     /// Returns the diagrams as SVG.
     ExportSvg,
+    ExportFigure,
 }
 
 /// The error of a failed call, as the host page receives it.
@@ -56,6 +57,9 @@ pub(crate) enum Output {
     /// the DOM.
     #[serde(skip)]
     Svg(Vec<String>),
+    /// Asks it for the file of a figure, which needs a fetch.
+    #[serde(skip)]
+    Figure,
 }
 
 /// The result of the `state` call.
@@ -157,7 +161,8 @@ impl Call {
                 Some(Argument::Text(kind)) if kind == "text" => Self::ExportText,
                 Some(Argument::Text(kind)) if kind == "script" => Self::ExportScript,
                 Some(Argument::Text(kind)) if kind == "svg" => Self::ExportSvg,
-                _ => return Err(invalid("text, script or svg")),
+                Some(Argument::Text(kind)) if kind == "figure" => Self::ExportFigure,
+                _ => return Err(invalid("text, script, svg or figure")),
             },
             _ => {
                 let calls = "play, pause, step, back, seek, input, state, link, export, load";
@@ -191,10 +196,12 @@ pub(crate) fn execute(store: &mut Store, call: Call) -> Result<Output, ApiError>
     }
     match call {
         Call::Play | Call::Pause => {
-            if store.playback.is_playing() != matches!(call, Call::Play) {
+            if store.is_playing() != matches!(call, Call::Play) {
                 store.reduce(Time::TogglePlay);
             }
         }
+        Call::Step if store.is_figure() => drop(store.reduce(Time::Step)),
+        Call::Back if store.is_figure() => drop(store.reduce(Time::Back)),
         Call::Step => store.player().step_forward(Stop::Event),
         Call::Back => store.player().step_back(Stop::Event),
         Call::Seek(start) => seek(store, &start)?,
@@ -216,6 +223,7 @@ pub(crate) fn execute(store: &mut Store, call: Call) -> Result<Output, ApiError>
         Call::ExportSvg => {
             return Ok(Output::Svg(text::caption(store)));
         }
+        Call::ExportFigure => return Ok(Output::Figure),
     }
     store.settle();
     Ok(Output::Done)
@@ -235,13 +243,16 @@ fn seek(store: &mut Store, start: &Start) -> Result<(), ApiError> {
     store.playback.pause();
     store.run.user.has_moved = true;
     store.seek_to_start(start);
+    if store.is_figure() {
+        store.reduce(Time::Seek(store.position()));
+    }
     Ok(())
 }
 
 /// Pauses and runs script commands at the current position as one undoable command. Fails if the
 /// run accepts no input or a command fails. The commands before the failing one stay applied.
 fn run_commands(store: &mut Store, text: &str) -> Result<(), ApiError> {
-    if !store.offers().actions.accepts_host_input {
+    if !store.offers().actions.accepts_host_input || store.is_figure() {
         return Err(ApiError::new("closed", "this run does not accept input"));
     }
     store.playback.pause();
@@ -263,7 +274,7 @@ impl State {
             position: store.position(),
             length: store.run.timeline.len(),
             ms: lab.now_ms(),
-            playing: store.playback.is_playing(),
+            playing: store.is_playing(),
             marks: names
                 .map(|(name, position)| Mark { name: name.to_string(), position: *position })
                 .collect(),

@@ -7,6 +7,8 @@ pub enum Export {
     Svg,
     /// Downloads the diagrams as a PNG file.
     Png,
+    /// Downloads the figure as one HTML file.
+    Figure,
     /// Copies a text description of the current step.
     Text,
     /// Downloads the text in the script panel.
@@ -45,4 +47,10 @@ pub enum ShareFormat {
     SlideElement,
     /// A picture with the link, for a page that cannot embed anything.
     Markdown,
+    /// An `<iframe>` of the downloaded figure.
+    FigureFile,
+    /// An `<iframe>` of the figure on this site.
+    FigureIframe,
+    /// The same as a `<raft-glass>` element.
+    FigureElement,
 }

@@ -64,6 +64,8 @@ pub enum View {
     Resized(MeasuredPane, Size),
     /// Shows the informational notice with this locale key, to report the result of an effect.
     Notify(Key),
+    /// Removes the notice with this text.
+    Withdraw(Key),
     /// Several files were dropped or chosen, but only the named one was opened.
     OnlyOpened(String),
     /// An asset that an action needed could not be fetched.

@@ -6,7 +6,7 @@ pub(super) mod browser;
 mod playing;
 
 #[cfg(test)]
-pub(crate) use playing::{CAPTIONED_SCRIPT, at_backoff, each_step};
+pub(crate) use playing::{CAPTIONED_SCRIPT, at_backoff, each_step, random_input};
 
 use super::Store;
 use crate::action::{Action, Lecture, Run};

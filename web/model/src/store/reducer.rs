@@ -4,6 +4,7 @@
 mod choices;
 mod diagram;
 mod examples;
+mod figure;
 pub(super) mod history;
 mod inspector;
 mod lectures;

@@ -6,6 +6,7 @@ mod capture;
 pub(super) mod choices;
 pub(super) mod current_mode;
 mod diagram;
+pub mod figure;
 pub mod illustration;
 mod inside;
 pub mod network;

@@ -1,9 +1,11 @@
 //! The share panel, which offers the current position or lecture as a link, an iframe, a
-//! `<raft-glass>` element and a QR code, the activity as a SCORM package, and the slides.
+//! `<raft-glass>` element and a QR code, a figure, the activity as a SCORM package, and the slides.
 mod embed_code;
+pub mod figure;
 pub mod handout;
 mod markdown;
 mod package;
+pub mod picture;
 mod reach;
 pub mod slides;
 pub mod text;
@@ -43,6 +45,12 @@ pub struct ShareVm {
     pub print: Option<slides::PrintFormVm>,
     /// Empty if the run does not fit into a link.
     pub rows: Vec<SnippetVm>,
+    /// Whether a figure can be made. A title slide has no run.
+    pub offers_figure: bool,
+    /// `None` while that form is closed.
+    pub figure_form: Option<figure::FigureFormVm>,
+    /// The markup that embeds the figure.
+    pub figure_rows: Vec<SnippetVm>,
     pub embed_form: EmbedFormVm,
     /// A note that says what the link contains, or why there is no link.
     pub note: String,
@@ -143,6 +151,12 @@ pub fn snippets(store: &Store) -> Option<Vec<(ShareFormat, String)>> {
     Some(texts)
 }
 
+/// Returns the text that a Copy button copies.
+pub fn text_to_copy(store: &Store, format: ShareFormat) -> Option<String> {
+    let mut texts = snippets(store).into_iter().flatten().chain(figure::snippets(store));
+    texts.find(|(it, _)| *it == format).map(|(_, text)| text)
+}
+
 /// Builds the share panel.
 pub fn share(store: &Store) -> ShareVm {
     let lesson = store.study.lesson.as_ref();
@@ -158,6 +172,12 @@ pub fn share(store: &Store) -> ShareVm {
         is_lecture,
         print: slides::print_form(store),
         rows: Vec::new(),
+        offers_figure: !store.study.shows_title_slide(),
+        figure_form: figure::form(store),
+        figure_rows: figure::snippets(store)
+            .into_iter()
+            .map(|(format, text)| snippet(store, format, text))
+            .collect(),
         embed_form: embed_code::form(store),
         note: store.text(match lesson {
             _ if is_lecture => keys::LECTURE_NO_LINK,
@@ -211,6 +231,9 @@ fn snippet(store: &Store, format: ShareFormat, text: String) -> SnippetVm {
         ShareFormat::SlideIframe => ("slide", keys::SHARE_SLIDE),
         ShareFormat::SlideElement => ("slide-tag", keys::SHARE_SLIDE_TAG),
         ShareFormat::Markdown => ("markdown", keys::SHARE_MARKDOWN),
+        ShareFormat::FigureFile => ("figure-file", keys::FIGURE_FILE_FRAME),
+        ShareFormat::FigureIframe => ("figure-frame", keys::FIGURE_SITE_FRAME),
+        ShareFormat::FigureElement => ("figure-tag", keys::FIGURE_SITE_TAG),
     };
     let note = match format {
         ShareFormat::Element => Some(store.text(keys::SHARE_TAG_CORS)),
@@ -220,7 +243,16 @@ fn snippet(store: &Store, format: ShareFormat, text: String) -> SnippetVm {
         ShareFormat::Markdown => {
             Some(store.fill(keys::SHARE_MARKDOWN_PICTURE, args![file = PICTURE_FILE]))
         }
-        ShareFormat::Link | ShareFormat::Backup | ShareFormat::Card | ShareFormat::Iframe => None,
+        ShareFormat::FigureFile => {
+            let file = store.view.figure.as_ref().map(|it| figure::file::name(&it.figure));
+            file.map(|file| store.fill(keys::FIGURE_FILE_NOTE, args![file]))
+        }
+        ShareFormat::Link
+        | ShareFormat::Backup
+        | ShareFormat::Card
+        | ShareFormat::Iframe
+        | ShareFormat::FigureIframe
+        | ShareFormat::FigureElement => None,
     };
     SnippetVm { name, label: store.text(label), text, note, export: Export::Share(format) }
 }

@@ -7,6 +7,7 @@ use crate::components::log_diagram::legend::LegendLink;
 use crate::components::log_diagram::marker_actions::MarkerActions;
 use crate::components::network::drawing::NetworkDiagram;
 use crate::components::page::main_pane;
+use crate::components::share::figure::Figure;
 use crate::components::widgets::deferred::Part;
 use crate::components::widgets::focus::RevealLane;
 use crate::components::widgets::measured::Measured;
@@ -41,8 +42,18 @@ impl Layout<'_> {
         html! { if let Some(vm) = vm { { memo(self.props(vm), main_pane::switch) } } }
     }
 
+    pub(super) fn figure(&self) -> Option<Html> {
+        let vm = vm::share::figure::player(self.store)?;
+        Some(html! { <Figure ..self.props(vm) /> })
+    }
+
     pub(super) fn main_pane(&self) -> Html {
         let dispatch = self.dispatch.clone();
+        if let Some(preview) = self.figure() {
+            return html! {
+                <Measured pane={MeasuredPane::Logs} class="logs-pane has-figure" scrolls=true {dispatch}>{ preview }</Measured>
+            };
+        }
         if let Some(vm) = self.inside_in_place_of_logs() {
             return html! {
                 <Measured pane={MeasuredPane::Logs} class="logs-pane has-inside" scrolls={false} {dispatch}>

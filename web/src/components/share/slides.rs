@@ -1,8 +1,6 @@
 //! The export of slides: the forms, and the stage on which a picture is drawn.
 use crate::components::inspect::inside;
 use crate::components::lecture::slide_drawing::slide_drawing;
-use crate::components::network::drawing::NetworkDiagram;
-use crate::components::page::main_pane;
 use crate::components::playback;
 use crate::components::widgets::button::Button;
 use crate::components::widgets::props::Props;
@@ -88,18 +86,15 @@ fn part_form(vm: &PartFormVm, locale: Locale, dispatch: &Callback<Action>) -> Ht
     }
 }
 
-/// Renders the diagrams of a picture out of sight, under a root element of their own, so that the
-/// layout of the app does not affect them. Each picture gets new elements, which never animate.
+/// Renders the drawings of a picture that are not made of marks. They are out of sight, under a
+/// root element of their own, so that the layout of the app does not affect them. Each picture gets
+/// new elements, which never animate.
 pub(crate) fn stage(vm: &SlideVm, root: &NodeRef) -> Html {
     let props = Props { vm: Rc::new(()), locale: vm.prefs.locale, dispatch: Callback::noop() };
     let etcd_view = (vm.prefs.depth == Depth::Etcd).then_some("etcd-view");
     html! {
         <div key={vm.name.clone()} class="raftglass-slide-stage" inert=true aria-hidden="true">
             <div ref={root} class={classes!("raftglass", "presenting", etcd_view)} data-theme={vm.prefs.theme.as_str()} lang={vm.prefs.locale.lang()}>
-                <div class="slide-diagrams">
-                    if let Some(network) = &vm.network { <NetworkDiagram ..props.with_vm(network) /> }
-                    { for vm.diagram.iter().map(|diagram| main_pane::still(diagram, vm.prefs.locale)) }
-                </div>
                 { for vm.inside.iter().map(|drawing| inside::drawing(&props.with_vm(drawing))) }
                 { for vm.drawing.iter().map(|drawing| slide_drawing(drawing, vm.prefs.locale)) }
                 { for vm.sequence_diagram.iter().map(|it| playback::timeline::pane(&props.with_vm(it))) }

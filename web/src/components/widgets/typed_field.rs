@@ -1,7 +1,7 @@
 //! A text field whose value takes effect when the user has finished typing it.
 
 use super::memo::memo;
-use model::action::{Action, Command, Run, Scope};
+use model::action::{Action, Command, FigureAction, RangeEnd, Run, Scope};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -10,6 +10,7 @@ use yew::prelude::*;
 pub(crate) enum Target {
     Setting(Scope, &'static str),
     Seed,
+    Figure(RangeEnd),
 }
 
 #[derive(PartialEq)]
@@ -35,11 +36,13 @@ fn input(field: &TypedField) -> Html {
         let text = take_value(&event, &current);
         match target {
             Target::Setting(scope, name) => Command::Set { scope, name, text }.into(),
+            Target::Figure(end) => FigureAction::Type(end, text).into(),
             Target::Seed => Run::SeedText(text).into(),
         }
     });
     let onfocus = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
-    let (inputmode, size) = if target == Target::Seed { ("numeric", "6") } else { ("text", "7") };
+    let (inputmode, size) =
+        if matches!(target, Target::Setting(..)) { ("text", "7") } else { ("numeric", "6") };
     html! {
         <input data-name={field.name.clone()} {inputmode} autocomplete="off" spellcheck="false" {size}
             value={field.value.clone()} placeholder={field.placeholder.clone()} {onchange} {onfocus} />

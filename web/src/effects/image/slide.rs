@@ -1,47 +1,44 @@
-//! Combines the diagrams on the stage with their caption into a picture for a slide.
-use super::{Frame, SvgImage, computed_style, copy_diagram, find_all, find_diagrams};
-use bilingual::html::escape;
-use diagram::Point;
+//! Combines a slide's diagrams, the drawings on the stage and the caption into a picture.
+use super::copy::{Frame, copy};
+use super::{MARGIN, SvgImage, placed, theme};
+use crate::effects::{find_all, fonts};
+use bilingual::html::xml_text;
+use diagram::{Point, Still};
 use model::store::screen::sizes::Size;
 use model::tenths::Tenths;
 use model::view_model::share::slides::{
     DRAWING_HEIGHT, LineStyle, SIDE_MARGIN, SLIDE, SlideVm, SpanStyle,
 };
 use std::fmt::Write as _;
-use web_sys::{Element, Window};
+use svg::{FONT_FAMILY, Writer};
+use web_sys::Element;
 
-/// Returns the picture of `vm`, whose diagrams are rendered in `root`.
+/// Returns the picture of `vm`, whose other drawings are rendered in `root`.
 pub(crate) fn slide(root: &Element, vm: &SlideVm) -> Option<SvgImage> {
-    let window = root.owner_document()?.default_view()?;
-    let style = |property| computed_style(&window, root, property);
-    let line_color = style("border-top-color");
-    let mut content = String::new();
-    if vm.diagram.is_some() {
-        content = logs(&window, root, vm.logs_size)?;
-    }
+    let theme = theme(root)?;
+    let (mut writer, line_color) = (Writer::new(theme), theme.colour("--line")?);
+    let network = vm.network.iter().map(|it| Still::of_network(it));
+    let stills = Vec::from_iter(network.chain(vm.diagram.iter().map(|it| it.still())));
+    let mut content = diagrams(&mut writer, &stills, vm.logs_size);
     for drawing in find_all(root, ":scope > .inside svg") {
         let Size { width, height } = vm.logs_size;
         let frame = Frame { left: SIDE_MARGIN, top: 0.0, width: width - 2.0 * SIDE_MARGIN, height };
-        content.push_str(&copy_diagram(&window, &drawing, frame)?);
+        content.push_str(&copy(&drawing, frame)?);
     }
     for diagram in find_all(root, ".timeline__diagram") {
         let frame = Frame::of(&diagram).at(SIDE_MARGIN, vm.logs_size.height);
-        content.push_str(&rule(Point::new(0, vm.logs_size.height as i32), &line_color));
-        content.push_str(&copy_diagram(&window, &diagram, frame)?);
+        content.push_str(&rule(Point::new(0, vm.logs_size.height as i32), line_color));
+        content.push_str(&copy(&diagram, frame)?);
     }
     for drawing in find_all(root, ".slide-drawing svg") {
         let left = f64::from(vm.caption_corner.x) + SIDE_MARGIN;
         let (top, width) = (SLIDE.height - DRAWING_HEIGHT, SLIDE.width - SIDE_MARGIN - left);
-        content.push_str(&copy_diagram(
-            &window,
-            &drawing,
-            Frame { left, top, width, height: DRAWING_HEIGHT },
-        )?);
+        content.push_str(&copy(&drawing, Frame { left, top, width, height: DRAWING_HEIGHT })?);
     }
-    content.push_str(&rule(vm.caption_corner, &line_color));
-    let (ink, mono) = (style("color"), style("--mono"));
+    content.push_str(&rule(vm.caption_corner, line_color));
+    let (ink, mono) = (theme.colour("--ink")?, format!("'{}',monospace", fonts::MONO));
     for line in &vm.caption_lines {
-        let font = style(if line.style == LineStyle::Code { "--mono" } else { "font-family" });
+        let font = if line.style == LineStyle::Code { &mono } else { FONT_FAMILY };
         let _ = writeln!(
             content,
             "<text x=\"{}\" y=\"{}\" fill=\"{ink}\" font-family=\"{font}\" font-size=\"{}\" font-weight=\"{}\" xml:space=\"preserve\">{}</text>",
@@ -56,36 +53,36 @@ pub(crate) fn slide(root: &Element, vm: &SlideVm) -> Option<SvgImage> {
             String::from_iter(line.spans.iter().map(|(style, text)| span(*style, text, &mono))),
         );
     }
-    let background = style("background-color");
-    Some(SvgImage::new(SLIDE.width, SLIDE.height, &background, &content))
+    Some(SvgImage::new(&mut writer, SLIDE.width as i32, SLIDE.height as i32, &content))
 }
 
 fn span(style: SpanStyle, text: &str, mono: &str) -> String {
     let (attribute, value) = match style {
-        SpanStyle::Plain => return escape(text),
+        SpanStyle::Plain => return xml_text(text),
         SpanStyle::Emphasis => ("font-style", "italic"),
         SpanStyle::Strong => ("font-weight", "700"),
         SpanStyle::Code => ("font-family", mono),
         SpanStyle::Link => ("text-decoration", "underline"),
     };
-    format!("<tspan {attribute}=\"{value}\">{}</tspan>", escape(text))
+    format!("<tspan {attribute}=\"{value}\">{}</tspan>", xml_text(text))
 }
 
-/// Draws the logs. A picture cannot scroll, so they shrink if they are taller than `size`.
-fn logs(window: &Window, root: &Element, size: Size) -> Option<String> {
-    let origin = Frame::of(root);
-    let (mut content, mut bottom) = (String::new(), size.height);
-    for diagram in find_diagrams(&root.query_selector(".slide-diagrams").ok()??) {
-        let frame = Frame::of(&diagram);
-        let frame = frame.at(frame.left - origin.left, frame.top - origin.top);
-        bottom = bottom.max(frame.top + frame.height);
-        content.push_str(&copy_diagram(window, &diagram, frame)?);
+/// Draws diagrams side by side. They shrink until they fit into `size` with a margin, because a
+/// picture cannot scroll.
+fn diagrams(writer: &mut Writer, stills: &[Still], size: Size) -> String {
+    let (width, height) = (size.width as i32, size.height as i32);
+    let (mut content, mut right, mut bottom) = (String::new(), 0, height.max(1));
+    for still in stills {
+        content += &placed(writer, still, right, 0);
+        (right, bottom) = (right + still.size().0, bottom.max(still.size().1));
     }
-    let scale = size.height / bottom;
-    Some(format!(
-        "<g transform=\"translate({} 0) scale({scale:.3})\">\n{content}</g>\n",
-        Tenths(size.width * (1.0 - scale) / 2.0),
-    ))
+    let fitting = |room: i32, length: i32| 100 * (room - MARGIN).max(0) / length;
+    let percent = fitting(width, right.max(width)).min(fitting(height, bottom));
+    let left = width * (100 - percent) / 200;
+    format!(
+        "<g transform=\"translate({left} {}) scale(0.{percent:02})\">\n{content}</g>\n",
+        MARGIN / 2
+    )
 }
 
 /// Draws a line across the picture, from a point on its left or its top edge.

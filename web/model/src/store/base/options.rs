@@ -19,15 +19,17 @@ use predict::Kinds;
 use raft_core::ProbeStrategy;
 use script::CallSelector;
 use script::library::{DEFAULT_NODES, DEFAULT_SEED};
+use std::ops::RangeInclusive;
 use values::{
     invalid_choice, locale_tags, misspelling_notice, notice_args, option_error, parse_bool,
     parse_diagram, parse_focus, parse_fraction, parse_link, parse_nodes, parse_path, parse_predict,
-    practice_notice, speed_exponent,
+    parse_steps, practice_notice, speed_exponent,
 };
 
-/// The documented option names, used to suggest a correction for a misspelled one. `tab`, `call`
-/// and `field` are left out, because they resemble parameters that other sites add, such as `tag`.
-const NAMES: [&str; 23] = [
+/// The documented option names, used to suggest a correction for a misspelled one. `tab`, `call`,
+/// `field` and `caption` are left out, because they resemble parameters that other sites add, such
+/// as `tag`.
+const NAMES: [&str; 24] = [
     "nodes",
     "seed",
     "scenario",
@@ -51,6 +53,7 @@ const NAMES: [&str; 23] = [
     "practice",
     "diagram",
     "focus-nodes",
+    "figure",
 ];
 /// The documented options with which the page still opens on the start page.
 const START_PAGE_OPTIONS: [&str; 3] = ["locale", "theme", "predict"];
@@ -101,6 +104,15 @@ pub struct DiagramOptions {
     pub focus: Option<Vec<u64>>,
 }
 
+/// The options `figure` and `caption`.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct FigureOptions {
+    pub is_wanted: bool,
+    /// The first and the last position. Without them, the figure has those of Share.
+    pub steps: Option<RangeInclusive<usize>>,
+    pub caption: String,
+}
+
 /// The options of one app instance, from URL parameters or element attributes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Options {
@@ -146,6 +158,7 @@ pub struct Options {
     pub start: Option<Start>,
     pub inspection: Inspection,
     pub picture: DiagramOptions,
+    pub figure: FigureOptions,
     pub embed: EmbedOptions,
     pub autoplay: bool,
     /// Whether the app opens in presentation mode.
@@ -190,6 +203,7 @@ impl Default for Options {
             start: None,
             inspection: Inspection::default(),
             picture: DiagramOptions::default(),
+            figure: FigureOptions::default(),
             embed: EmbedOptions::default(),
             autoplay: false,
             presenting: false,
@@ -254,7 +268,8 @@ impl Options {
     }
 
     /// Sets one option, or returns the notice that explains why its value is invalid or its name
-    /// looks misspelled. `home`, `panes` and `controls` can also switch to the embed layout.
+    /// looks misspelled. `home`, `figure`, `panes` and `controls` can also switch to the embed
+    /// layout.
     fn set(&mut self, name: &str, value: &str) -> Result<(), NoticeText> {
         let invalid = |key, fallback: &str| option_error(key, notice_args(name, value, fallback));
         let invalid_choice =
@@ -321,8 +336,7 @@ impl Options {
                 self.start = Some(Start::Step(step));
             }
             "tab" | "call" | "field" => self.set_inspection(name, value)?,
-            "diagram" => self.picture.diagram = parse_diagram(value)?,
-            "focus-nodes" => self.picture.focus = parse_focus(value)?,
+            "diagram" | "focus-nodes" | "figure" | "caption" => self.set_picture(name, value)?,
             "panes" => self.set_panes(value)?,
             "controls" => self.set_controls(value)?,
             "readonly" => self.embed.readonly = parse_bool(name, value)?,
@@ -352,6 +366,20 @@ impl Options {
             (state, None) => self.state = Some(state),
         }
         Some(())
+    }
+
+    fn set_picture(&mut self, name: &str, value: &str) -> Result<(), NoticeText> {
+        match name {
+            "diagram" => self.picture.diagram = parse_diagram(value)?,
+            "focus-nodes" => self.picture.focus = parse_focus(value)?,
+            "caption" => value.clone_into(&mut self.figure.caption),
+            _ if value == "false" => {}
+            _ => {
+                (self.figure.is_wanted, self.embed.is_embedded) = (true, true);
+                self.figure.steps = parse_steps(value)?;
+            }
+        }
+        Ok(())
     }
 
     /// Sets `tab`, `call` or `field`. An empty value selects nothing. Whether a call or a field

@@ -5,10 +5,10 @@ use crate::store::Store;
 use crate::store::lectures::SlideMove;
 
 impl Store {
-    /// Lets Predict's question card handle the action first. Otherwise dispatches the action, and
-    /// lets Predict ask about any decision that the run has passed as a result.
+    /// Lets a figure or Predict's question card handle the action first. Otherwise dispatches the
+    /// action, and lets Predict ask about any decision that the run has passed as a result.
     pub(in crate::store) fn route(&mut self, action: Action) {
-        if self.predictor().take_on_card(&action) {
+        if self.take_in_figure(&action) || self.predictor().take_on_card(&action) {
             return;
         }
         let departure = self.predictor().departure(&action);
@@ -18,6 +18,7 @@ impl Store {
             self.dispatch(action);
         }
         self.predictor().follow_run(departure);
+        self.follow_screen_in_preview();
     }
 
     /// Dispatches the follow-up action that a part of the store has returned, if any.
@@ -80,6 +81,7 @@ impl Store {
                 self.reduce_lecture(Lecture::OpenForm(None));
             }
             Action::View(view) => self.reduce_view(view),
+            Action::Figure(action) => self.reduce_figure(action),
             Action::Export(export) => self.export(export),
             Action::SetOptions { options, is_new_run } => self.set_options(*options, is_new_run),
         }

@@ -44,7 +44,9 @@ impl Store {
         }
         self.select_for_toolbar(self.selection.node);
         self.remember_opening();
-        if pending.autoplay && !self.playback.has_reduced_motion() && !self.playback.is_playing() {
+        self.apply_figure_options();
+        let wants_playback = pending.autoplay && !self.is_figure();
+        if wants_playback && !self.playback.has_reduced_motion() && !self.playback.is_playing() {
             let has_user_moved = self.run.user.has_moved;
             self.player().toggle_play();
             self.run.user.has_moved = has_user_moved;
@@ -121,7 +123,7 @@ impl Store {
 
     /// Applies new options from the host page. If `is_new_run` is set, replaces the whole store,
     /// including the undo history, but keeps the lesson progress and the measured sizes. Otherwise
-    /// changes only the appearance, the speed, the diagram and the inspected tab, call and field.
+    /// changes only the appearance, the speed, the diagram, the figure and what is inspected.
     pub(super) fn set_options(&mut self, options: Options, is_new_run: bool) {
         let stored = self.view.prefs_without_options();
         if !is_new_run {
@@ -137,6 +139,8 @@ impl Store {
                 self.selection.diagram = None;
                 self.apply_diagram_options(options.picture);
             }
+            self.view.requested_figure = options.figure;
+            self.apply_figure_options();
             return;
         }
         let before = std::mem::replace(self, Store::new(options, stored, self.playback.motion));

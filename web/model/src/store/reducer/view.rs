@@ -83,6 +83,7 @@ impl Store {
                 }
                 self.view.notices.inform(key, Vec::new())
             }
+            View::Withdraw(key) => state.notices.remove(key),
             View::AssetFetchFailed => self.view.notices.report(
                 NoticeKind::AssetFetchFailed,
                 keys::NOTICE_NOT_FETCHED,

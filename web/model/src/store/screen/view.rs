@@ -1,6 +1,7 @@
 //! The appearance of the app and its open panels. None of this is part of a run.
 
 use super::choices::Choices;
+use super::figure::ShownFigure;
 use super::presentation::Presentation;
 use super::sizes::{PanelWidth, Sizes};
 use super::slides::SlidesState;
@@ -9,7 +10,7 @@ use crate::i18n::Key;
 use crate::mode::PanelOffers;
 use crate::mode::embedding::EmbedOptions;
 use crate::store::base::notice::Notices;
-use crate::store::base::options::{DiagramOptions, Inspection, Options};
+use crate::store::base::options::{DiagramOptions, FigureOptions, Inspection, Options};
 use crate::store::base::prefs::{Depth, Prefs, StopAt, Theme};
 use script::ScriptError;
 
@@ -89,6 +90,8 @@ pub struct ViewState {
     pub requested_inspection: Inspection,
     /// The diagram and the focus that the options ask for.
     pub(in crate::store) requested_picture: DiagramOptions,
+    pub(in crate::store) requested_figure: FigureOptions,
+    pub(crate) figure: Option<ShownFigure>,
     /// The choices with which the app has opened. An embed's *Reset* returns to them.
     pub(in crate::store) opening_choices: Choices,
     pub script: ScriptDraft,
@@ -145,6 +148,8 @@ impl ViewState {
             shows_embedded_tabs: false,
             requested_inspection: options.inspection.clone(),
             requested_picture: options.picture.clone(),
+            requested_figure: options.figure.clone(),
+            figure: None,
             opening_choices: Choices::default(),
             script: ScriptDraft::default(),
             embed_draft: EmbedDraft::default(),

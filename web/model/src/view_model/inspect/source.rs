@@ -3,6 +3,7 @@
 mod branches;
 mod collapse;
 pub mod excerpt;
+pub mod figure;
 pub mod follow;
 mod lines;
 pub mod picture;

@@ -10,7 +10,7 @@ use crate::subject::Diagram;
 use crate::view_model::labels::Choice;
 use crate::view_model::log_diagram::{context, log_diagram};
 use crate::view_model::network::drawing::network_of_size;
-use diagram::{DiagramVm, NetworkVm, PaneSize};
+use diagram::{DiagramVm, NetworkVm, PaneSize, Still};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -25,6 +25,13 @@ impl MainPaneVm {
         match self {
             Self::Lanes(lanes) => Some(lanes),
             Self::Network(_) => None,
+        }
+    }
+
+    pub fn still(&self) -> Still {
+        match self {
+            Self::Lanes(lanes) => Still::of_lanes(lanes),
+            Self::Network(network) => Still::of_network(network),
         }
     }
 }

@@ -126,6 +126,16 @@ pub(super) fn element_for_slide(store: &Store, relative_url: &str) -> String {
 
 /// Returns an element with the options in `query`, and with the fragment of `relative_url`.
 fn element_with(store: &Store, relative_url: &str, query: &str, style: &str) -> String {
+    titled_element(store, relative_url, query, style, &title(store))
+}
+
+fn titled_element(
+    store: &Store,
+    relative_url: &str,
+    query: &str,
+    style: &str,
+    title: &str,
+) -> String {
     let (_, fragment) = split_url(relative_url);
     let mut attributes = String::new();
     // `present` is not an attribute of the element.
@@ -143,7 +153,34 @@ fn element_with(store: &Store, relative_url: &str, query: &str, style: &str) -> 
         site_directory(store),
         store.view.app_url,
         html::escape(relative_url),
-        html::escape(&title(store))
+        html::escape(title)
+    )
+}
+
+/// Returns the iframe and the element of a figure. `options` are the parameters that make a figure
+/// of the step at `relative_url`.
+pub(super) fn of_figure(
+    store: &Store,
+    relative_url: &str,
+    options: &str,
+    title: &str,
+    height: i32,
+) -> [String; 2] {
+    let (query, fragment) = split_url(relative_url);
+    let url = format!("{}/embed.html{query}{options}{fragment}", site_directory(store));
+    let query = format!("{query}{options}");
+    [
+        figure_iframe(&url, title, height),
+        titled_element(store, relative_url, &query, "max-width: 900px", title),
+    ]
+}
+
+pub(super) fn figure_iframe(url: &str, title: &str, height: i32) -> String {
+    format!(
+        "<iframe title=\"{}\" src=\"{}\" loading=\"lazy\" width=\"100%\" height=\"{height}\" \
+         style=\"border: 0\"></iframe>",
+        html::escape(title),
+        html::escape(url)
     )
 }
 

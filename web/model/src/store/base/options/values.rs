@@ -12,6 +12,7 @@ use course::link::Link;
 use diagram::subject::Diagram;
 use predict::{Kind, Kinds};
 use script::library::DEFAULT_NODES;
+use std::ops::RangeInclusive;
 
 pub(super) fn parse_nodes(value: &str) -> Result<u64, NoticeText> {
     let nodes = value.parse().ok().filter(|nodes| NODE_COUNTS.contains(nodes));
@@ -42,6 +43,21 @@ pub(super) fn parse_focus(value: &str) -> Result<Option<Vec<u64>>, NoticeText> {
         }
     }
     Ok((!nodes.is_empty()).then_some(nodes))
+}
+
+/// Parses the steps of a figure, such as `40..55`. A figure without a value has none.
+pub(super) fn parse_steps(value: &str) -> Result<Option<RangeInclusive<usize>>, NoticeText> {
+    if ["", "true"].contains(&value) {
+        return Ok(None);
+    }
+    let text = crate::typed::normalize(value);
+    let ends = text.split_once("..").or_else(|| text.split_once(['-', '–', '…']));
+    let ends =
+        ends.and_then(|(first, last)| crate::typed::parse(first).zip(crate::typed::parse(last)));
+    let steps = ends.map(|(first, last)| first..=last).filter(|steps| !steps.is_empty());
+    steps
+        .map(Some)
+        .ok_or_else(|| option_error(keys::FIGURE_INVALID, notice_args("figure", value, "")))
 }
 
 /// Combines the `path` and `link` options into a path. Every step of a plain path must name a

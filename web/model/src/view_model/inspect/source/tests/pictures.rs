@@ -3,20 +3,20 @@
 
 use crate::action::{Code, Command, StartAction, Time, View};
 use crate::store::Store;
+use crate::store::fixture::random_input;
 use crate::store::run::selection::SourcePicture;
 use crate::store::screen::sizes::{MeasuredPane, Size};
 use crate::view_model::inspect::inside::in_place_of_logs;
 use crate::view_model::inspect::source::picture::switch;
 use crate::view_model::log_diagram::log_diagram;
 use causes::calls::{AtCall, Calls, Change, SourceTarget, call_name};
-use cluster::input::{Input, NetworkInput, NodeInput, ReadMode, Request};
 use cluster::prng::Prng;
 use cluster::view::NodeView;
 use diagram::fixture::overlaps;
 use diagram::{DiagramVm, Drawing, Role};
 use expect_test::expect;
 use raft_core::calls::{Call, Value};
-use raft_core::{EntryId, Index, Message, StateType, conf_changes_from_str};
+use raft_core::{EntryId, Index, Message, StateType};
 use std::collections::BTreeSet;
 use test_support::sweep;
 
@@ -171,31 +171,6 @@ fn assert_ends_like_the_step(store: &Store) {
         "{at}"
     );
     assert_eq!(left.storage, store.lab().storage(real.id), "{at}");
-}
-
-fn random_input(rng: &mut Prng, leader: Option<u64>) -> Input {
-    let node = 1 + rng.below(3);
-    let on_leader = |input| Input::Node(leader.unwrap_or(node), input);
-    match rng.below(400) {
-        0..10 => on_leader(NodeInput::Propose { data: format!("x={node}").into() }),
-        10..12 => Input::Node(node, NodeInput::Crash),
-        12..18 => Input::Node(node, NodeInput::Restart),
-        18..21 => Input::Node(node, NodeInput::Campaign),
-        21..23 => Input::Network(NetworkInput::Isolate { node: leader.unwrap_or(node) }),
-        23..26 => Input::Network(NetworkInput::Heal),
-        26..29 => {
-            let request = Request::Get { key: "x".into(), mode: ReadMode::Index };
-            Input::Node(node, NodeInput::Ask { request })
-        }
-        29 => Input::Node(node, NodeInput::Pause),
-        30..34 => Input::Node(node, NodeInput::Resume),
-        34 => {
-            let changes = conf_changes_from_str(["l3", "v3"][rng.below(2) as usize]).unwrap();
-            let change = raft_core::ConfChangeV2 { changes, ..Default::default() };
-            on_leader(NodeInput::ProposeConfChange { change })
-        }
-        _ => Input::Next,
-    }
 }
 
 /// Returns the functions whose calls were compared.

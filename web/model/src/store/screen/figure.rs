@@ -1,0 +1,229 @@
+//! A figure: a run, a diagram, a focus and the stops of a range of steps, a backoff or a call.
+
+mod range;
+
+use super::Screen;
+use crate::i18n::{Key, args, keys};
+use crate::store::base::diagram_choice::DiagramChoice;
+use crate::store::base::notice::{NoticeKind, NoticeText};
+use crate::store::base::prefs::Depth;
+use crate::store::run::RunState;
+use crate::store::run::selection::calls::SelectedCall;
+use crate::store::run::setup::Setup;
+use crate::store::run::undo::record::RunRecord;
+use causes::calls::Reach;
+use diagram::subject::Diagram;
+use raft_core::{NodeId, StateType};
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+use timeline::Timeline;
+
+/// The most stops that a figure has.
+pub(crate) const MAX_STOPS: usize = 100;
+/// The most steps that are searched for stops, which an idle cluster never has.
+const MAX_STEPS: usize = 20_000;
+
+/// A figure never changes, and has its own copy of the run.
+pub struct Figure {
+    setup: Setup,
+    timeline: Timeline,
+    record: RunRecord,
+    pub(crate) depth: Depth,
+    /// Its focus is empty if all nodes are shown.
+    pub(crate) choice: DiagramChoice,
+    pub(crate) call: Option<SelectedCall>,
+    /// There is at least one.
+    pub(crate) stops: Vec<FigureStop>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct FigureStop {
+    pub position: usize,
+    /// The number of a backoff's probe.
+    pub probe: Option<usize>,
+    /// How far the figure's call has run.
+    pub reach: Option<Reach>,
+}
+
+/// What the author of a figure has asked for.
+#[derive(Clone)]
+pub(in crate::store) struct FigureRequest {
+    /// Without them, the figure has the write, the election or the repair of the current step.
+    pub steps: Option<RangeInclusive<usize>>,
+    pub choice: DiagramChoice,
+    pub call: Option<SelectedCall>,
+    /// Whether it is made in Share, where a figure without a focus gets the nodes that take part,
+    /// and must not reveal what a lesson or a question still hides.
+    pub is_preview: bool,
+}
+
+/// The figure on the screen: the whole page, or the preview in Share.
+pub struct ShownFigure {
+    pub(crate) figure: Rc<Figure>,
+    pub(crate) is_preview: bool,
+    pub(crate) caption: String,
+    /// The index of the stop.
+    pub(crate) stop: usize,
+    pub(crate) is_playing: bool,
+    /// Why the last change in the form was not made.
+    pub(crate) problem: Option<NoticeText>,
+}
+
+impl ShownFigure {
+    pub(in crate::store) fn new(figure: Figure, is_preview: bool, caption: String) -> Self {
+        let figure = Rc::new(figure);
+        ShownFigure { figure, is_preview, caption, stop: 0, is_playing: false, problem: None }
+    }
+}
+
+impl Figure {
+    pub(crate) fn steps(&self) -> RangeInclusive<usize> {
+        self.stops[0].position..=self.stops[self.stops.len() - 1].position
+    }
+
+    /// Returns whether its stops are steps of the run, and not probes or lines.
+    pub(crate) fn has_range(&self) -> bool {
+        self.call.is_none() && self.choice.diagram != Diagram::Backoff
+    }
+
+    pub(crate) fn nodes(&self) -> Vec<NodeId> {
+        self.timeline.chronicle().nodes().collect()
+    }
+
+    pub(in crate::store) fn run(&self) -> RunState {
+        let mut run = RunState::new(self.setup.clone(), self.timeline.clone());
+        run.set_record(self.record.clone());
+        run
+    }
+
+    /// Returns the position of the stop before or after `position`, if the figure had it.
+    pub(in crate::store) fn adjacent_stop(&self, position: usize, is_later: bool) -> Option<usize> {
+        let mut run = self.run();
+        range::adjacent_stop(&mut run, position, is_later, self.depth, &self.choice.focus)
+    }
+}
+
+impl Screen<'_> {
+    /// Returns the figure, or the reason why there can be none.
+    pub(in crate::store) fn figure(&self, request: FigureRequest) -> Result<Figure, NoticeText> {
+        let FigureRequest { steps, mut choice, call, is_preview } = request;
+        let depth = if call.is_some() { Depth::Etcd } else { self.depth() };
+        let mut run = RunState::new(self.run.setup.clone(), self.run.timeline.clone());
+        let horizon = self.horizon().filter(|_| is_preview);
+        if let Some(horizon) = horizon.filter(|it| *it < run.timeline.len()) {
+            run.timeline.seek(horizon);
+            run.timeline.branch_off();
+            run.timeline.seek(self.run.position());
+        }
+        let stops = match &call {
+            Some(call) => lines_of(call, &run, &mut choice),
+            None if choice.diagram == Diagram::Backoff => {
+                run.timeline.play_to(steps.map_or(run.position(), |it| *it.start()));
+                probes_of(&run, &mut choice, horizon.is_some(), depth)?
+            }
+            None => {
+                let steps = steps.unwrap_or_else(|| range::of_current_step(&mut run, depth));
+                let end = horizon.map_or(*steps.end(), |it| it.min(*steps.end()));
+                let steps = end.min(*steps.start())..=end;
+                choose_focus(&mut run, &steps, &mut choice, is_preview, depth);
+                steps_of(&mut run, &steps, &choice.focus, depth)?
+            }
+        };
+        if stops.len() > MAX_STOPS {
+            return Err(too_long(&(stops[0].position..=stops[stops.len() - 1].position)));
+        }
+        let (RunState { setup, timeline, .. }, record) = (run, self.run.record());
+        Ok(Figure { setup, timeline, record, depth, choice, call, stops })
+    }
+}
+
+/// A leader's call also needs the follower whose `Progress` it works with.
+fn lines_of(call: &SelectedCall, run: &RunState, choice: &mut DiagramChoice) -> Vec<FigureStop> {
+    let (node, calls) = (call.call().node, &call.step.calls);
+    let is_leader = run.node(node).is_some_and(|it| it.role == StateType::Leader);
+    if choice.focus.is_empty() && is_leader {
+        choice.focus.extend(calls.peer(call.index));
+    }
+    choice.focus.retain(|it| *it != node);
+    choice.focus.insert(0, node);
+    choice.diagram = Diagram::Logs;
+    let position = call.step.position;
+    let stop = |reach| FigureStop { position, probe: None, reach: Some(reach) };
+    calls.reaches(call.index).into_iter().map(stop).collect()
+}
+
+fn probes_of(
+    run: &RunState,
+    choice: &mut DiagramChoice,
+    must_have_ended: bool,
+    depth: Depth,
+) -> Result<Vec<FigureStop>, NoticeText> {
+    let backoff = run.backoff(&choice.focus, must_have_ended, depth);
+    let backoff = backoff.ok_or_else(|| refusal(keys::PROBES_NONE, &[]))?;
+    (choice.focus, choice.probe) = (vec![backoff.leader, backoff.follower], None);
+    let stop = |probe| FigureStop { position: run.position(), probe: Some(probe), reach: None };
+    Ok((1..=backoff.probe_count()).map(stop).collect())
+}
+
+/// Storage has room for two nodes, which must be the same at every stop. Network needs them all,
+/// because its votes and its majority would otherwise not add up.
+fn choose_focus(
+    run: &mut RunState,
+    steps: &RangeInclusive<usize>,
+    choice: &mut DiagramChoice,
+    is_preview: bool,
+    depth: Depth,
+) {
+    if choice.diagram == Diagram::Network {
+        choice.focus.clear();
+    } else if choice.focus.is_empty() && (is_preview || choice.diagram == Diagram::Storage) {
+        choice.focus = range::nodes_taking_part(run, steps, depth);
+        // A leader's log alone would lack its `Progress`, which is drawn at the followers.
+        if choice.diagram == Diagram::Logs && choice.focus.len() == 1 {
+            choice.focus.clear();
+        }
+        choice.switch_to(choice.diagram);
+    }
+}
+
+/// Returns the first step, and the stops after it that concern the focus.
+fn steps_of(
+    run: &mut RunState,
+    steps: &RangeInclusive<usize>,
+    focus: &[NodeId],
+    depth: Depth,
+) -> Result<Vec<FigureStop>, NoticeText> {
+    let (first, last) = (*steps.start(), *steps.end());
+    if last - first > MAX_STEPS || first > run.timeline.len() + MAX_STEPS {
+        return Err(too_long(steps));
+    }
+    run.timeline.play_to(first);
+    let mut positions = vec![first];
+    while run.position() < last && run.timeline.step() {
+        if range::is_stop(run, depth, focus) {
+            positions.push(run.position());
+        }
+        if positions.len() > MAX_STOPS {
+            return Err(too_long(steps));
+        }
+    }
+    if run.position() < last {
+        let value = range_text(steps);
+        return Err(refusal(keys::FIGURE_PAST_END, args![value, last = run.position()]));
+    }
+    let stop = |position| FigureStop { position, probe: None, reach: None };
+    Ok(positions.into_iter().map(stop).collect())
+}
+
+/// Returns the value of the option `figure`.
+pub(crate) fn range_text(steps: &RangeInclusive<usize>) -> String {
+    format!("{}..{}", steps.start(), steps.end())
+}
+
+fn too_long(steps: &RangeInclusive<usize>) -> NoticeText {
+    refusal(keys::FIGURE_TOO_LONG, args![value = range_text(steps), limit = MAX_STOPS])
+}
+
+fn refusal(key: Key, args: &[(&'static str, String)]) -> NoticeText {
+    NoticeText::new(NoticeKind::InvalidOption, key, args.to_vec())
+}

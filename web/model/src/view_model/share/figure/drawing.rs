@@ -1,0 +1,142 @@
+//! Draws the stops of a figure with a store of its own, so that nothing depends on the app's
+//! window, selection or panels.
+
+use super::{FigureVm, StopVm, Width};
+use crate::action::View;
+use crate::i18n::Locale;
+use crate::store::Store;
+use crate::store::base::prefs::Tab;
+use crate::store::screen::figure::{Figure, FigureStop};
+use crate::view_model::inspect::source::{figure::code, sentence::sentence};
+use crate::view_model::log_diagram::context;
+use crate::view_model::menu::settings::disabled_rules_warning;
+use crate::view_model::narration::narration;
+use crate::view_model::page::embed::split_sentences;
+use crate::view_model::page::main_pane::{MainPaneVm, main_pane};
+use crate::view_model::rich_text::plain;
+use causes::calls::AtCall;
+use diagram::context::DiagramContext;
+use diagram::disclosure::{Disclosure, Quiz};
+use diagram::inspected::Inspected;
+use diagram::subject::{Diagram, Layer, Layers};
+use diagram::{Demand, PaneSize, Still};
+use raft_core::StateType;
+use std::rc::Rc;
+
+impl Width {
+    /// Returns the room for a diagram in a figure of 700 or 360 px. Logs and Storage take only the
+    /// height that they need.
+    fn pane(self, diagram: Diagram) -> PaneSize {
+        let (width, backoff_height) = match self {
+            Width::Wide => (680.0, 400.0),
+            Width::Narrow => (342.0, 470.0),
+        };
+        let height = match diagram {
+            Diagram::Logs | Diagram::Storage => 4_000.0,
+            Diagram::Backoff => backoff_height,
+            Diagram::Network => 360.0,
+        };
+        PaneSize::new(width, height)
+    }
+
+    /// Returns the length of the longest function that is shown whole. Narrow lines wrap.
+    fn max_code_lines(self) -> usize {
+        match self {
+            Width::Wide => 20,
+            Width::Narrow => 10,
+        }
+    }
+}
+
+pub(super) fn draw(figure: &Figure, locale: Locale, width: Width) -> FigureVm {
+    let (mut store, mut stops) = (Store::of_figure(figure, locale), Vec::new());
+    each_diagram(&mut store, figure, width, &mut |store, stop, diagram| {
+        stops.push(with_words(store, stop, diagram.still(), width));
+    });
+    // A node can join, and a fold can widen the logs.
+    let most = |length: fn(&Still) -> i32| stops.iter().map(|it| length(&it.picture)).max();
+    let size = most(|it| it.width).zip(most(|it| it.height)).unwrap_or_default();
+    for stop in &mut stops {
+        (stop.picture.width, stop.picture.height) = size;
+    }
+    store.go_to_stop(figure.stops[0]);
+    if figure.call.is_some() {
+        store.reduce(View::OpenTab(Tab::Calls));
+        store.selection.source.is_open = true;
+    }
+    FigureVm {
+        stops,
+        warning: disabled_rules_warning(store.scene()),
+        link: store.screen().share_query(&store.playback).ok(),
+    }
+}
+
+/// Takes the figure's `store` to each stop, and calls `visit` with the diagram there. Logs and
+/// Storage first find the room that all stops need, so that nothing moves between them.
+pub(super) fn each_diagram(
+    store: &mut Store,
+    figure: &Figure,
+    width: Width,
+    visit: &mut dyn FnMut(&Store, FigureStop, MainPaneVm),
+) {
+    let size = width.pane(figure.choice.diagram);
+    let has_lanes = matches!(figure.choice.diagram, Diagram::Logs | Diagram::Storage);
+    let mut demand = None;
+    for &stop in figure.stops.iter().filter(|_| has_lanes) {
+        store.go_to_stop(stop);
+        with_context(store, stop, &mut |it| demand = Some(Demand::of_figure(&it, demand.take())));
+    }
+    for &stop in &figure.stops {
+        store.go_to_stop(stop);
+        if !has_lanes {
+            visit(store, stop, main_pane(store, size));
+            continue;
+        }
+        with_context(store, stop, &mut |mut context| {
+            context.lesson.destination.clone_from(&demand);
+            visit(store, stop, MainPaneVm::Lanes(Rc::new(diagram::from_context(&context, size))));
+        });
+    }
+}
+
+/// Calls `visit` with the input of a stop's diagram, which can borrow the state within a call.
+fn with_context(store: &Store, stop: FigureStop, visit: &mut dyn FnMut(DiagramContext)) {
+    let step = stop.reach.map(|reach| (store.run.step_calls(), reach));
+    let at_call = step.as_ref().and_then(|(step, reach)| {
+        AtCall::within(&step.calls, *reach, [step.before.as_ref()?, store.lab()])
+    });
+    let mut context = context(store);
+    context.show_as_figure();
+    let mut hidden = Layers::default();
+    if context.subject.diagram == Diagram::Logs {
+        hidden.insert(Layer::Ready);
+    }
+    if let Some(((step, reach), at_call)) = step.as_ref().zip(at_call.as_ref()) {
+        context.show_call(&step.calls, *reach, at_call, Inspected::default());
+        // A follower's function knows nothing of its leader's `Progress`.
+        if at_call.left.view.role != StateType::Leader {
+            hidden.insert(Layer::Progress);
+        }
+    }
+    context.lesson.disclosure = Disclosure::new(Quiz::None, Layers::ALL.without(hidden));
+    visit(context);
+}
+
+fn with_words(store: &Store, stop: FigureStop, picture: Still, width: Width) -> StopVm {
+    let scene = store.scene();
+    if let Some(reach) = stop.reach {
+        let headline = sentence(scene, &store.playback).map(|it| it.text).unwrap_or_default();
+        let code = code(scene.locale, &store.run.step_calls(), reach, width.max_code_lines());
+        return StopVm { picture, code, headline, reason: String::new() };
+    }
+    let told = narration(scene, store.screen(), &store.playback, &store.selection);
+    let mut sentences =
+        [&told.explanation].into_iter().chain(&told.after).flat_map(|it| split_sentences(it));
+    let reason = sentences.next().map(|it| plain(&it)).unwrap_or_default();
+    StopVm {
+        picture,
+        code: None,
+        headline: plain(&told.headline),
+        reason: reason.trim().to_owned(),
+    }
+}
