@@ -32,6 +32,7 @@ mod page_input;
 mod site;
 mod size;
 
+pub mod figure;
 pub mod moments;
 pub mod tour;
 

@@ -53,9 +53,9 @@ impl Site {
         Self::with_policy(files, prefix).await
     }
 
-    /// Serves the built page with gzip compression.
-    pub async fn compressed() -> Result<Self> {
-        Self::serve(file_router(&dist_dir()).layer(CompressionLayer::new()), "").await
+    /// Serves a directory with gzip compression.
+    pub async fn compressed(dir: &Path) -> Result<Self> {
+        Self::serve(file_router(dir).layer(CompressionLayer::new()), "").await
     }
 
     /// Serves a directory at the root, without a Content-Security-Policy.

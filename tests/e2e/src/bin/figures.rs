@@ -1,12 +1,12 @@
-//! Measures the built web app: frame times during playback, and first visits over a slow network.
-//! `cargo xtask bench` runs it. Given the directory of another built site, it compares the frame
-//! times of the two sites instead.
+//! Measures the built web app: frame times during playback, and first visits and figures over a
+//! slow network. `cargo xtask bench` runs it. Given the directory of another built site, it
+//! compares the frame times of the two sites instead.
 
 #![forbid(unsafe_code)]
 
 use std::{env, path::Path};
 
-use e2e::{Page, Result, Site, Size};
+use e2e::{Page, Result, Site, Size, dist_dir, figure};
 use serde_json::{Value, json};
 
 /// A script with seven nodes, long logs and forty messages in flight.
@@ -39,10 +39,13 @@ const RECORD_LOAD_TIMES: &str = "const look = () => {
   const root = document.querySelector('raft-glass')?.shadowRoot ?? document;
   const poster = root.querySelector('.boot img, .raftglass-poster img');
   if (poster?.complete && poster.naturalWidth) window.posterAt ??= performance.now();
-  if (root.querySelector('.lane')) window.readyAt ??= performance.now();
+  if (root.querySelector('.logs .lane, .figure.is-live')) window.readyAt ??= performance.now();
   if (!window.readyAt) setTimeout(look, 10);
 };
 look();";
+
+/// The options of a figure with the most stops that one can have.
+const LONG_FIGURE: &str = "scenario=figure-7&depth=etcd&figure=0..586";
 
 /// The values of the `depth` option: the etcd view and the Paper view.
 const VIEWS: [&str; 2] = ["etcd", "paper"];
@@ -80,7 +83,8 @@ async fn main() -> Result {
             );
         }
     }
-    measure_first_visits().await
+    measure_first_visits().await?;
+    measure_figures().await
 }
 
 /// Measures the site in `baseline` and the current site alternately, so that a change in the load
@@ -132,7 +136,7 @@ async fn measure_frames(site: &Site, view: &str, rate: u32) -> Result<Frames> {
 
 /// Prints how long first visits take over a slow network.
 async fn measure_first_visits() -> Result {
-    let site = Site::compressed().await?;
+    let site = Site::compressed(&dist_dir()).await?;
     println!("first visits over fast 3G, processor 1/4, ms: something to look at, ready");
     for query in [
         "?locale=en",
@@ -140,20 +144,54 @@ async fn measure_first_visits() -> Result {
         "?locale=en&scenario=figure-7",
         "embed.html?lesson=07",
     ] {
-        let page = Page::open_fresh(Size::DESKTOP).await?;
-        page.cdp("Network.enable", json!({})).await?;
-        let [down, up, latency] = FAST_3G;
-        let network = json!({ "offline": false, "latency": latency, "downloadThroughput": down, "uploadThroughput": up });
-        page.cdp("Network.emulateNetworkConditions", network).await?;
-        slow_down(&page, 4).await?;
-        page.add_init_script(RECORD_LOAD_TIMES).await?;
-        page.goto(&site.url(query)).await?;
-        page.until("window.readyAt").await?;
-        let [poster, ready] = numbers(page.js("return [window.posterAt, readyAt]").await?);
+        let [poster, ready] = visit_slowly(&site.url(query)).await?;
         println!("  {query}: {poster:.0}, {ready:.0}");
-        page.close().await?;
     }
     Ok(())
+}
+
+/// Prints what a short and a long figure cost their author and their readers.
+async fn measure_figures() -> Result {
+    let app = Site::compressed(&dist_dir()).await?;
+    println!("figures, ms: download; on fast 3G with processor 1/4: the file, the embed is ready");
+    for options in [figure::REPAIR, LONG_FIGURE] {
+        let page = figure::open(&app, options).await?;
+        let timed = format!(
+            "const start = performance.now();
+             const file = await {};
+             const ms = performance.now() - start;
+             const packed = new Blob([file]).stream().pipeThrough(new CompressionStream('gzip'));
+             return [file, ms, (await new Response(packed).blob()).size];",
+            figure::EXPORT
+        );
+        let (file, download, bytes): (String, f64, u64) = page.read(&timed).await?;
+        page.close().await?;
+        let host = Site::compressed(&figure::save("bench", &file)?).await?;
+        let [_, of_file] = visit_slowly(&host.url("figure.html")).await?;
+        let [_, of_embed] = visit_slowly(&app.url(&format!("embed.html?{options}"))).await?;
+        let stops = file.matches("<li ").count();
+        println!(
+            "  {stops} stops, {bytes} bytes with gzip: {download:.0}; {of_file:.0}, {of_embed:.0}"
+        );
+    }
+    Ok(())
+}
+
+/// Returns the times in ms at which a page has a poster and is ready, on a slow network and
+/// processor.
+async fn visit_slowly(url: &str) -> Result<[f64; 2]> {
+    let page = Page::open_fresh(Size::DESKTOP).await?;
+    page.cdp("Network.enable", json!({})).await?;
+    let [down, up, latency] = FAST_3G;
+    let network = json!({ "offline": false, "latency": latency, "downloadThroughput": down, "uploadThroughput": up });
+    page.cdp("Network.emulateNetworkConditions", network).await?;
+    slow_down(&page, 4).await?;
+    page.add_init_script(RECORD_LOAD_TIMES).await?;
+    page.goto(url).await?;
+    page.until("window.readyAt").await?;
+    let times = numbers(page.js("return [window.posterAt, readyAt]").await?);
+    page.close().await?;
+    Ok(times)
 }
 
 /// Opens the busy scenario and starts playback.

@@ -13,6 +13,7 @@ mod embedded_run;
 mod environments;
 mod etcd_cases;
 mod examples;
+mod figure;
 mod files;
 mod first_look;
 mod first_visit;

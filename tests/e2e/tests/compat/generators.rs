@@ -8,7 +8,7 @@ use std::{
 };
 
 use crate::report_skipped;
-use e2e::{Error, Page, Result, Site, copy_dist};
+use e2e::{Error, Page, Result, Site, copy_dist, figure};
 
 const README: &str = include_str!("../../../../examples/README.md");
 
@@ -45,7 +45,8 @@ fn build_site(name: &str, command: &str, files: &[&str]) -> Result<Option<PathBu
     let command = command.replace("SETTING", last_code_span(cells[3]));
     let (program, arguments) = command.split_once(' ').unwrap_or((&command, ""));
     // Node.js finds the generator's packages in a parent directory.
-    let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join("sites").join(program);
+    let directory = command.replace(|it: char| !it.is_ascii_alphanumeric(), "-");
+    let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join("sites").join(directory);
     let _ = fs::remove_dir_all(&root);
     copy_dist(&root.join(last_code_span(cells[2])).join("raftglass"))?;
     for file in files {
@@ -91,6 +92,26 @@ async fn embeds_work_in_sites_of_every_installed_generator() -> Result {
         page.close().await?;
     }
     Ok(())
+}
+
+#[tokio::test]
+async fn a_downloaded_figure_works_in_mkdocs() -> Result {
+    let iframe = README.lines().find(|line| line.contains("<iframe")).expect("the example").trim();
+    let file = figure::export(&Site::dist("/").await?, figure::REPAIR).await?;
+    let files = [
+        "mkdocs.yml {site_name: x, theme: {name: mkdocs, highlightjs: false}}",
+        &format!("docs/week-5.md # Week 5\n\n{iframe}"),
+        &format!("docs/logs-1028.html {file}"),
+    ];
+    let Some(root) = build_site("MkDocs", "mkdocs build --site-dir figure", &files)? else {
+        return Ok(());
+    };
+    let site = Site::without_policy(&root.join("figure")).await?;
+    let page = Page::open_url(&site.url("week-5/")).await?;
+    page.find("iframe").await?.enter_frame().await?;
+    page.click("[data-name=step]").await?;
+    page.wait_for_text(".figure__counter", "2 of").await?;
+    page.close().await
 }
 
 /// Needs `npm install` in `examples/reveal`.
