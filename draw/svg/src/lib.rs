@@ -16,8 +16,10 @@ use diagram::{Font, Group, Mark, Shape, Still};
 use std::fmt::Write as _;
 use style::{Element, Paint};
 
-/// The layout has measured the texts in Inter. Arial is no wider.
-pub const FONT_FAMILY: &str = "'Raftglass Sans',Inter,Arial,sans-serif";
+/// The layout has measured the texts in Inter. Arial is no wider. resvg draws no text unless one of
+/// the named fonts is installed, so Linux needs the other two.
+pub const FONT_FAMILY: &str =
+    "'Raftglass Sans',Inter,Arial,'Liberation Sans','DejaVu Sans',sans-serif";
 
 /// Writes the pictures of one document.
 pub struct Writer {
@@ -57,7 +59,8 @@ impl Writer {
         format!(r#"<rect width="{width}" height="{height}"{paint}/>"#)
     }
 
-    /// Returns a `g` element whose unit is one CSS pixel.
+    /// Returns a `g` element whose unit is one CSS pixel. It leaves `text-rendering` to the
+    /// document, because CairoSVG garbles text that has `geometricPrecision`.
     pub fn picture(&mut self, still: &Still) -> String {
         self.pictures += 1;
         let (mut body, mut hatched) = (String::new(), Vec::new());
@@ -81,7 +84,7 @@ impl Writer {
         let (whole, hundredths, size) =
             (still.scale.0 / 100, still.scale.0 % 100, Font::PLAIN.size);
         format!(
-            r#"<g transform="scale({whole}.{hundredths:02})" font-family="{FONT_FAMILY}" font-size="{size}" font-weight="500" text-rendering="geometricPrecision" xml:space="preserve"><defs>{patterns}</defs>{body}</g>"#
+            r#"<g transform="scale({whole}.{hundredths:02})" font-family="{FONT_FAMILY}" font-size="{size}" font-weight="500" xml:space="preserve"><defs>{patterns}</defs>{body}</g>"#
         )
     }
 

@@ -91,7 +91,7 @@ impl SvgImage {
     fn new(writer: &mut Writer, width: i32, height: i32, content: &str) -> Self {
         let text = format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" \
-             viewBox=\"0 0 {width} {height}\">\n{}\n{content}</svg>\n",
+             viewBox=\"0 0 {width} {height}\" text-rendering=\"geometricPrecision\">\n{}\n{content}</svg>\n",
             writer.background(width, height),
         );
         SvgImage { text, width, height }
