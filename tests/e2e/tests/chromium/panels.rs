@@ -124,7 +124,7 @@ async fn the_diagram_is_exported_as_standalone_svg_and_png() -> Result {
     let page = &app.page;
     let svg = export_svg(&app).await?;
     assert!(svg.starts_with("<svg ") && svg.trim_end().ends_with("</svg>"));
-    assert!(svg.contains("x=1") && svg.contains("fill=\"rgb("), "{svg}");
+    assert!(svg.contains("x=1") && svg.contains("fill=\"#"), "{svg}");
     for word in [">Leader<", ">Follower<", ">Replicate<"] {
         assert!(svg.contains(word), "{word}: {svg}");
     }
