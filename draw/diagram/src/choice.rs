@@ -73,7 +73,7 @@ impl<'a> Chooser<'a> {
         Candidate { picture, layout }
     }
 
-    /// All shown nodes have full lanes. The side panel gives way to the commands in the cells.
+    /// All shown nodes have full lanes. The side panel is dropped if the commands need its width.
     fn of_figure(&self) -> Candidate<'a> {
         let (picture, demand) = with_demand(Picture::new(self.context, Bystanders::Full));
         let without_side = self.lay_out(demand.without_side());

@@ -173,7 +173,8 @@ impl Store {
         }
     }
 
-    /// Moves one end of the range, and shows the stop there. The other end gives way if it must.
+    /// Moves one end of the range, and shows the stop there. If it passes the other end, that
+    /// moves too.
     fn move_end(&mut self, figure: &Figure, end: RangeEnd, position: usize) {
         let (first, last) = figure.steps().into_inner();
         let (steps, stop) = match end {
