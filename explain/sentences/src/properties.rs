@@ -157,6 +157,21 @@ mod tests {
     }
 
     #[test]
+    fn no_shared_sentence_has_a_singular_verb_after_its_list_of_nodes() {
+        for row in all_rows() {
+            let Some(nodes) = row.shared else { continue };
+            for key in row.keys {
+                let text = Locale::EN.get(*key).replace('*', "");
+                for after in text.split(&format!("%{{{}}}", nodes.placeholder)).skip(1) {
+                    let mut words = after.split([' ', ',', '.', ':']).take(2);
+                    let is_singular = |word: &str| word.ends_with('s') && !word.starts_with('%');
+                    assert!(!words.any(is_singular), "{key:?}: {text}");
+                }
+            }
+        }
+    }
+
+    #[test]
     fn the_table_lists_every_sentence_once() {
         let mut listed = Vec::from_iter(all_rows().flat_map(|row| row.keys));
         listed.sort();
