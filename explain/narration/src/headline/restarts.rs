@@ -81,6 +81,9 @@ fn with_changed_config(step: &StepContext, draft: Draft, node: &NodeView) -> Dra
         return draft;
     };
     let was_voter = before.voters.contains(&node.id) || before.voters_outgoing.contains(&node.id);
+    // A bootstrapped cluster has no initial configuration, so its log starts with the members.
+    let awaits_members =
+        voters(node).is_empty() && step.entry_at(node.id, 1).is_some_and(|it| it.conf_change);
     draft
         .with_args(typed_args![
             config = Arg::Config(Box::new(node.config.clone())),
@@ -88,7 +91,7 @@ fn with_changed_config(step: &StepContext, draft: Draft, node: &NodeView) -> Dra
         ])
         .reason(TOLD_RESTART_CONFIG)
         .reason_if(!was_voter && voters(node).contains(&node.id), TOLD_VOTER_AGAIN)
-        .reason(TOLD_RESTART_CONFIG_WHY)
+        .reason(if awaits_members { TOLD_MEMBERS_IN_LOG } else { TOLD_RESTART_CONFIG_WHY })
 }
 
 /// Adds a term and a vote that the crash has lost. The simulator reports such a loss at the crash,

@@ -10,6 +10,7 @@ mod misleading;
 mod outcomes;
 mod precision;
 mod protocol;
+mod reasons;
 mod reports;
 mod requests;
 mod waiting;

@@ -18,6 +18,7 @@ mod order;
 mod outcomes;
 mod questions;
 mod random_runs;
+mod rare_reasons;
 mod sets;
 mod shown;
 mod traces;

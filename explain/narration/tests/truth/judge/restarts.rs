@@ -123,6 +123,13 @@ pub(super) const CHECKS: Checks = &[
             && j.names_config("config", &j.history("node").config)
             && j.at_crash(|_, config| j.names_config("old_config", config))
     }),
+    (&[TOLD_MEMBERS_IN_LOG], |j| {
+        let node = j.history("node");
+        let first = j.oracle.lab.cluster().and_then(|it| it.entry(j.id("node"), 1));
+        node.config == ConfState::default()
+            && node.applied == 0
+            && first.is_some_and(|it| matches!(it.conf_change(), Ok(Some(_))))
+    }),
     (&[TOLD_VOTER_AGAIN], |j| {
         let votes_in = |config: &ConfState| !voters(config, |id| id == j.id("node")).is_empty();
         votes_in(&j.history("node").config) && j.at_crash(|_, config| !votes_in(config))
