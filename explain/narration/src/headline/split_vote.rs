@@ -7,9 +7,10 @@ use crate::fact::typed_args;
 use crate::format;
 use crate::step_context::StepContext;
 use cluster::event::Event;
+use cluster::view::NodeView;
 use i18n::keys::*;
-use raft_core::{MessageType, NONE, RaftEvent};
-use status::SplitVote;
+use raft_core::{MessageType, NONE, NodeId, RaftEvent, StateType};
+use status::{SplitVote, voters};
 
 /// Describes the response that completes a split vote. Later denials change nothing.
 pub(super) fn votes_split(step: &StepContext, event: &Event) -> Option<Draft> {
@@ -18,7 +19,7 @@ pub(super) fn votes_split(step: &StepContext, event: &Event) -> Option<Draft> {
     else {
         return None;
     };
-    let (split, action) = (step.split_vote()?, Action::containing(step, event));
+    let (split, action) = (final_split(step)?, Action::containing(step, event));
     let (_, votes) = split.candidates.iter().find(|(candidate, _)| candidate.id == id)?;
     let completes = match action.message_to(id) {
         Some(response) if step.was_disturbed(response) => false,
@@ -33,7 +34,32 @@ pub(super) fn votes_split(step: &StepContext, event: &Event) -> Option<Draft> {
 
 /// Describes a split vote that waits for the next election timeout.
 pub(super) fn unresolved(step: &StepContext) -> Option<Draft> {
-    Some(describe(step, &step.split_vote()?))
+    Some(describe(step, &final_split(step)?))
+}
+
+/// Returns the split vote once its counts are final. The outcome can be certain before that.
+fn final_split<'a>(step: &'a StepContext) -> Option<SplitVote<'a>> {
+    let split = step.split_vote()?;
+    let is_awaited = |voter: &NodeView, candidate: &NodeView| {
+        candidate.role == StateType::Candidate && !candidate.votes.contains(&(voter.id, false))
+    };
+    let undecided = free_voters(step, &split, &|voter, candidate| {
+        is_awaited(voter, candidate) && step.can_respond(voter, candidate)
+    });
+    undecided.is_empty().then_some(split)
+}
+
+/// Returns the voters that have not voted in the term, and satisfy `test` with some candidate.
+fn free_voters(
+    step: &StepContext,
+    split: &SplitVote,
+    test: &dyn Fn(&NodeView, &NodeView) -> bool,
+) -> Vec<NodeId> {
+    step.node_ids_where(&|voter| {
+        let mut candidates = split.candidates.iter();
+        (voter.term < split.term || voter.vote == NONE)
+            && candidates.any(|(it, _)| voters(it).contains(&voter.id) && test(voter, it))
+    })
 }
 
 fn describe(step: &StepContext, split: &SplitVote) -> Draft {
@@ -52,11 +78,18 @@ fn describe(step: &StepContext, split: &SplitVote) -> Draft {
     };
     let (first, votes) = &split.candidates[0];
     let has_pre_vote = step.lab.config().is_some_and(|config| config.pre_vote);
+    let absent = free_voters(step, split, &|voter, _| {
+        !split.candidates.iter().any(|(candidate, _)| step.can_respond(voter, candidate))
+    });
+    // The diagram shows no votes beside a follower.
+    let others =
+        step.node_ids_where(&|it| nodes.contains(&it.id) && it.role == StateType::Follower);
     draft
-        .with_args(typed_args![term = split.term, nodes = nodes.clone()])
+        .reason_if(!others.is_empty(), TOLD_SPLIT_VOTE_FOLLOWERS)
+        .reason(if absent.is_empty() { TOLD_SPLIT_VOTE_WHY } else { TOLD_SPLIT_VOTE_ABSENT })
+        .with_args(typed_args![term = split.term, nodes = nodes.clone(), absent, others])
         .with_count(step.count_voters(first, votes))
         .about(&nodes)
-        .reason(TOLD_SPLIT_VOTE_WHY)
         .reason_if(has_pre_vote, TOLD_SPLIT_VOTE_PRE_VOTE)
         .suggest_step(TOLD_FORWARD)
 }

@@ -12,3 +12,26 @@ fn a_bootstrapped_node_restarts_with_its_members_in_the_log() {
         &["the initial one"],
     );
 }
+
+#[test]
+fn a_split_vote_is_told_with_its_final_counts_and_names_the_voters_out_of_reach() {
+    let script =
+        "cluster nodes=5 clock=off\nisolate 1\nisolate 2\ncampaign 3\ncampaign 4\nstabilize";
+    let text = transcript(script, Locale::EN, Depth::Paper);
+    let splits = Vec::from_iter(text.lines().filter(|it| it.starts_with("Split vote")));
+    assert!(!splits.is_empty(), "{text}");
+    for line in splits {
+        assert!(line.contains("n3 (2), n4 (1)"), "{text}");
+        assert!(line.contains("no candidate can exchange messages with n1, n2."), "{text}");
+    }
+}
+
+#[test]
+fn a_split_vote_says_which_candidates_are_followers_again() {
+    assert_narrates(
+        "cluster nodes=5 clock=off\ncampaign 1\ncampaign 2\ncampaign 5\nstabilize 1 2 5
+            deliver from=1 to=3\ndeliver from=2 to=4\nstabilize",
+        &["n5 (1)", "n1, n2, n5 are followers again, but the votes for them remain cast."],
+        &[],
+    );
+}

@@ -5,8 +5,18 @@ use i18n::keys::*;
 use narration::format::Depth;
 
 /// Each reason with a script that has it.
-const SCRIPTS: &[(Key, &str)] =
-    &[(TOLD_MEMBERS_IN_LOG, "cluster bootstrap=true\nrun 200ms\ncrash 2\nrestart 2")];
+const SCRIPTS: &[(Key, &str)] = &[
+    (TOLD_MEMBERS_IN_LOG, "cluster bootstrap=true\nrun 200ms\ncrash 2\nrestart 2"),
+    (
+        TOLD_SPLIT_VOTE_ABSENT,
+        "cluster nodes=5 clock=off\nisolate 1\nisolate 2\ncampaign 3\ncampaign 4\nstabilize",
+    ),
+    (
+        TOLD_SPLIT_VOTE_FOLLOWERS,
+        "cluster nodes=5 clock=off\ncampaign 1\ncampaign 2\ncampaign 5\nstabilize 1 2 5
+            deliver from=1 to=3\ndeliver from=2 to=4\nstabilize",
+    ),
+];
 
 #[test]
 fn each_rare_reason_is_reached_and_true() {

@@ -40,6 +40,7 @@ pub(super) const SENTENCES: &[Row] = &[
     row(&[TOLD_COUNTS, TOLD_PRE_COUNTS]).routine().counts_voters().importance(Detail),
     row(&[TOLD_SPLIT_VOTE, TOLD_SPLIT_VOTE_EVEN]).importance(Important),
     row(&[TOLD_SPLIT_VOTE_WHY, TOLD_SPLIT_VOTE_PRE_VOTE, TOLD_OWN_VOTE_PENDING]),
+    row(&[TOLD_SPLIT_VOTE_ABSENT, TOLD_SPLIT_VOTE_FOLLOWERS]),
     row(&[TOLD_QUORUM_OUT_OF_REACH]).claims(&[Not(&ReachesQuorum(node))]),
     row(&[TOLD_CANNOT_WIN]).claims(&[Not(&ReachesQuorum(node))]).counts_voters(),
     row(&[TOLD_VOTES_NEXT]).claims(&[ReachesQuorum(node)]),

@@ -126,7 +126,7 @@ pub(super) const CHECKS: Checks = &[
         node.id == j.id("node") && !node.votes.contains(&(node.id, true))
     }),
     (&[TOLD_QUORUM_OUT_OF_REACH], |j| !j.oracle.reaches_quorum(j.node("node"))),
-    (&[TOLD_SPLIT_VOTE, TOLD_SPLIT_VOTE_EVEN, TOLD_SPLIT_VOTE_WHY], |j| {
+    (&[TOLD_SPLIT_VOTE, TOLD_SPLIT_VOTE_EVEN, TOLD_SPLIT_VOTE_WHY, TOLD_SPLIT_VOTE_ABSENT], |j| {
         let first = j.ids("nodes").first().and_then(|id| j.oracle.node(*id));
         j.split_votes().is_some() && first.is_some_and(|it| j.describes_quorum(&it.config))
     }),
@@ -149,6 +149,16 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_SPLIT_VOTE], |j| {
         let pairs = j.ids("nodes").into_iter().zip(j.split_votes().unwrap_or_default());
         pairs.flat_map(<[u64; 2]>::from).eq(j.ids("values"))
+    }),
+    (&[TOLD_SPLIT_VOTE_ABSENT], |j| {
+        let candidates = j.ids("nodes").into_iter().filter_map(|id| j.oracle.node(id));
+        let is_reached = |id| candidates.clone().any(|it| j.oracle.can_respond(it, id));
+        !j.ids("absent").into_iter().any(is_reached)
+    }),
+    (&[TOLD_SPLIT_VOTE_FOLLOWERS], |j| {
+        let has_given_up =
+            |id: &NodeId| j.oracle.node(*id).is_some_and(|it| it.role != StateType::Candidate);
+        j.ids("nodes").into_iter().filter(has_given_up).eq(j.ids("others"))
     }),
     (&[TOLD_SPLIT_VOTE_PRE_VOTE], |j| j.oracle.lab.config().is_some_and(|it| it.pre_vote)),
     (&[TOLD_COUNTS_DENIED, TOLD_LOSES_ELECTION], |j| {
