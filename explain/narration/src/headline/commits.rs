@@ -194,6 +194,11 @@ pub(super) fn commit_index_advanced(step: &StepContext, event: &Event) -> Option
             if is_quorum { with_joint_reason(draft, view) } else { draft }
         }
     };
+    // etcd's server sends before its fsync, so the followers can commit an entry during it.
+    let awaits_fsync = view.role == StateType::Leader
+        && view.host.stage == Some(HostStage::WalSync)
+        && entry.durability != Durability::Stored;
+    let draft = draft.reason_if(awaits_fsync, TOLD_APPLY_AWAITS_FSYNC);
     let draft = clients::with_abandoned_writes(step, draft, view, first..=*to);
     // Without Raft's guarantees, a node can be wrong about what is committed.
     Some(draft.fall_back_to(TOLD_COMMIT_INDEX))

@@ -35,3 +35,17 @@ fn a_split_vote_says_which_candidates_are_followers_again() {
         &[],
     );
 }
+
+#[test]
+fn a_response_that_comes_long_after_its_commit_has_waited_for_the_leaders_fsync() {
+    assert_narrates(
+        "cluster host=etcdserver\ncampaign 1\nrun until quiet\nset node=1 fsync=400ms
+            put 1 x=1\nrun 600ms",
+        &[
+            "n1 knows that x=1 is committed.",
+            "Applying needs the next batch of work (Ready), which waits for n1’s own fsync.",
+            "receives the response to x=1",
+        ],
+        &["The commit waits"],
+    );
+}

@@ -16,6 +16,11 @@ const SCRIPTS: &[(Key, &str)] = &[
         "cluster nodes=5 clock=off\ncampaign 1\ncampaign 2\ncampaign 5\nstabilize 1 2 5
             deliver from=1 to=3\ndeliver from=2 to=4\nstabilize",
     ),
+    (
+        TOLD_APPLY_AWAITS_FSYNC,
+        "cluster host=etcdserver\ncampaign 1\nrun until quiet\nset node=1 fsync=400ms
+            put 1 x=1\nrun 600ms",
+    ),
 ];
 
 #[test]

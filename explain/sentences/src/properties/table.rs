@@ -159,7 +159,7 @@ pub(super) const SENTENCES: &[Row] = &[
         .claims(&[RuleEnabled(Raft(HeartbeatCommitLimit))]),
 
     // Applying.
-    row(&[TOLD_APPLIES_NEW_TOO]),
+    row(&[TOLD_APPLIES_NEW_TOO, TOLD_APPLY_AWAITS_FSYNC]),
     row(&[TOLD_APPLIES_AGAIN]).side_effect(),
     row(&[TOLD_APPLIES_FIRST_WHY, TOLD_APPLY_UNSTABLE]),
     row(&[TOLD_APPLIES_FIRST]).claims(&[IsLeader(leader)]).routine(),

@@ -1,9 +1,9 @@
 //! Checks for the sentences about entries that are applied, or that wait to be committed or
 //! applied.
 
-use super::{Checks, Judge};
+use super::{BLOCKED_HORIZON_MS, Checks, Judge};
 use crate::oracle::NodeHistory;
-use cluster::event::{LogEvent, NodeEvent};
+use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{HostStage, HostThread};
 use i18n::keys::*;
 use raft_core::{ConfChangeType, Index};
@@ -108,6 +108,20 @@ pub(super) const CHECKS: Checks = &[
         j.last_received() + 1 == j.number("index")
     }),
     (&[TOLD_APPLY_AFTER_READY], |j| j.node("node").host.stage.is_some()),
+    (&[TOLD_APPLY_AWAITS_FSYNC], |j| {
+        let leader = j.id("leader");
+        let mut has_synced = false;
+        let takes_ready_first = j.oracle.happens_within(BLOCKED_HORIZON_MS, |_, events| {
+            events.iter().any(|event| match *event {
+                Event::Node(NodeEvent::StageDone { node, stage, .. }) if node == leader => {
+                    has_synced |= stage == HostStage::WalSync;
+                    !has_synced && stage == HostStage::TakeReady
+                }
+                _ => false,
+            })
+        });
+        !takes_ready_first && j.last_received() < j.number("last") && !j.writes_asynchronously()
+    }),
     (&[TOLD_APPLY_STALLED], |j| j.history("node").is_stalled),
     (&[TOLD_WAITS_FOR_LEADER, TOLD_WAITS_FOR_LEADERS_COMMIT, TOLD_WAITS_TO_LEARN], |j| {
         let commit = j.history("node").commit;
