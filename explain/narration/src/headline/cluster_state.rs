@@ -207,6 +207,7 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
                 .with_count(step.count_voters(leader, &step.durable_holders(&entry)))
                 .first_true_reason(&[TOLD_UNDER_WAY_WHY, TOLD_UNDER_WAY_ACKS])
                 .suggest_step(TOLD_FORWARD);
+            let draft = commits::with_own_fsync(step, draft, leader, &entry);
             commits::with_own_term_rule(draft, leader, &entry)
         }
         (_, Some(node)) => blocked(node).unwrap_or_else(|| catching_up(step, leader, node)),

@@ -121,6 +121,25 @@ pub(super) fn with_own_term_rule(draft: Draft, leader: &NodeView, entry: &EntryV
         .reason(TOLD_OLDER_WHY)
 }
 
+/// Adds that `entry` cannot be committed before `leader` has persisted it: the leader sends it only
+/// after that, or the other voters are too few.
+pub(super) fn with_own_fsync(
+    step: &StepContext,
+    draft: Draft,
+    leader: &NodeView,
+    entry: &EntryView,
+) -> Draft {
+    let carries = |it: &MessageView| it.entries.is_some_and(|(_, last)| last == entry.index);
+    let is_unsent =
+        leader.host.stage == Some(HostStage::WalSync) && leader.host.outbox.iter().any(carries);
+    let others = step.node_ids_where(&|it| {
+        let can_count = step.can_respond(it, leader) || step.durability_on(it, entry).is_some();
+        it.id != leader.id && can_count
+    });
+    let waits = is_unsent || !step.count_voters(leader, &others).is_quorum;
+    draft.with_args(typed_args![leader = leader.id]).reason_if(waits, TOLD_COMMIT_AWAITS_FSYNC)
+}
+
 /// If `leader` is in a joint configuration, adds why the counted voters are a quorum.
 pub(super) fn with_joint_reason(draft: Draft, leader: &NodeView) -> Draft {
     let config = &leader.config;

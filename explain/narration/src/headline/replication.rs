@@ -62,6 +62,7 @@ pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Dr
             };
             match step.leaders().first() {
                 Some(leader) if step.durability_on(leader, &entry).is_some() => {
+                    let draft = commits::with_own_fsync(step, draft, leader, &entry);
                     commits::with_own_term_rule(draft, leader, &entry)
                 }
                 _ => draft,

@@ -49,3 +49,16 @@ fn a_response_that_comes_long_after_its_commit_has_waited_for_the_leaders_fsync(
         &["The commit waits"],
     );
 }
+
+#[test]
+fn a_commit_waits_for_a_leader_that_the_quorum_needs_or_that_sends_after_its_fsync() {
+    let script = |host, fault| {
+        format!(
+            "cluster host={host}\ncampaign 1\nrun until quiet\nset node=1 fsync=400ms\n{fault}
+            put 1 x=1\nrun 600ms"
+        )
+    };
+    let waits = "The commit waits for n1’s own fsync.";
+    assert_narrates(&script("etcdserver", "crash 3"), &["n2 has persisted x=1", waits], &[]);
+    assert_narrates(&script("raftexample", ""), &[waits, "n1 has persisted x=1"], &[]);
+}

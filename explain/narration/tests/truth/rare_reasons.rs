@@ -21,6 +21,11 @@ const SCRIPTS: &[(Key, &str)] = &[
         "cluster host=etcdserver\ncampaign 1\nrun until quiet\nset node=1 fsync=400ms
             put 1 x=1\nrun 600ms",
     ),
+    (
+        TOLD_COMMIT_AWAITS_FSYNC,
+        "cluster host=etcdserver\ncampaign 1\nrun until quiet\nset node=1 fsync=400ms
+            crash 3\nput 1 x=1\nrun 600ms",
+    ),
 ];
 
 #[test]

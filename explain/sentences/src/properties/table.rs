@@ -131,6 +131,8 @@ pub(super) const SENTENCES: &[Row] = &[
         .claims(&[Committed]).importance(Importance::OnQuorum),
     row(&[TOLD_JOINT_QUORUM])
         .claims(&[RuleEnabled(Raft(JointQuorum)), RuleEnabled(Raft(QuorumSize))]),
+    row(&[TOLD_COMMIT_AWAITS_FSYNC])
+        .claims(&[Uncommitted, Not(&OnDisk(leader)), ReachesQuorum(leader)]),
     row(&[TOLD_COMMITTED_NEXT]).claims(&[ReachesQuorum(leader)]),
     row(&[TOLD_OLDER]).claims(&[OnQuorum(leader), Not(&FromTermOf(leader))]).importance(Important),
     row(&[TOLD_OLD_ON_MAJORITY]).claims(&[Uncommitted, GuaranteesHold]),

@@ -1,10 +1,10 @@
 //! Checks for the sentences about entries that are committed or applied.
 
-use super::{ASSERTS_NOTHING, Checks, Judge, Prediction, is_leader, progress};
+use super::{ASSERTS_NOTHING, BLOCKED_HORIZON_MS, Checks, Judge, Prediction, is_leader, progress};
 use crate::oracle::{EntryId, Name, voters};
 use crate::sets::Values;
-use cluster::event::LogEvent;
-use cluster::view::Durability;
+use cluster::event::{Event, LogEvent, NodeEvent};
+use cluster::view::{Durability, HostStage};
 use i18n::keys::*;
 use raft_core::{Index, MessageType, Rule};
 
@@ -141,6 +141,27 @@ pub(super) const CHECKS: Checks = &[
         node.log.applied == j.number("marker")
             && node.log.applied < node.log.machine
             && j.text("report") == if is_async { "MsgStorageApplyResp" } else { "Advance" }
+    }),
+    (&[TOLD_COMMIT_AWAITS_FSYNC], |j| {
+        let leader = j.node("leader");
+        let mut has_synced = false;
+        let commits_first = |index| {
+            j.oracle.happens_within(BLOCKED_HORIZON_MS, |_, events| {
+                events.iter().any(|event| match *event {
+                    Event::Node(NodeEvent::StageDone { node, stage, .. }) => {
+                        has_synced |= (node, stage) == (leader.id, HostStage::WalSync);
+                        false
+                    }
+                    Event::Log(LogEvent::Committed { node, to, .. }) => {
+                        node == leader.id && to >= index && !has_synced
+                    }
+                    _ => false,
+                })
+            })
+        };
+        let mut entries = j.entries().into_iter();
+        let unsynced = entries.rfind(|it| !j.oracle.has_persisted(leader.id, *it));
+        unsynced.map(|it| it.0).map(commits_first) == Some(false)
     }),
     (&[TOLD_OLDER_UNCHECKED_WHY], |j| !j.rule_holds(Rule::OwnTermCommit)),
     (&[TOLD_KNOWS, TOLD_KNOWS_ALL, TOLD_SURVIVED_WHY], |j| {
