@@ -28,9 +28,7 @@ pub(super) fn node_fault(step: &StepContext, event: &Event) -> Option<Draft> {
             action.cover(panic_draft(step, action, *node, reason), votes::is_term_or_role_change)
         }
         MachineEvent::Crashed { node, was: before_crash, .. } => {
-            crash_draft(step, step.node(*node)?, before_crash)
-                .reason(TOLD_CRASH_BLOCKS_ELECTION)
-                .suggest(TOLD_RESTART_NEXT)
+            with_lost_quorum(step, crash_draft(step, step.node(*node)?, before_crash))
         }
         MachineEvent::DiskLost { node } => with_risk(step, node_draft(node, TOLD_DISK_LOST))
             .covering(step, &is_recovery)
@@ -174,13 +172,21 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
         .with_args(typed_args![value = Arg::Entries(lost.clone()), others])
         .reason(TOLD_CRASH_LOSES_WHY);
     let one_copy = restarts::with_revived_entries(step, with_damage(only_copy), node)
-        .reason_if(was_leader, TOLD_CRASH_LED_ALONE)
-        .reason(TOLD_CRASH_BLOCKS_ELECTION)
-        .suggest(TOLD_RESTART_NEXT)
+        .reason_if(was_leader, TOLD_CRASH_LED_ALONE);
+    let one_copy = with_lost_quorum(step, one_copy)
         .fall_back_to(TOLD_CRASH_COPY)
         .first_true_reason(&[TOLD_CRASH_COPY_WHY, TOLD_CRASH_PARTLY]);
     restarts::with_revived_entries(step, with_damage(one_copy), node)
         .reason_if(was_leader, TOLD_CRASH_LED_ALONE)
+}
+
+/// Adds that a crash has left no quorum, if it has, and how to recover.
+fn with_lost_quorum(step: &StepContext, draft: Draft) -> Draft {
+    draft
+        // A trace does not record which nodes are the first voters.
+        .reason_if(step.lab.is_interactive(), TOLD_CRASH_BLOCKS_ELECTION)
+        .reason(TOLD_HEAL_AND_RESTART)
+        .suggest(TOLD_RESTART_NEXT)
 }
 
 /// Says why the commit index that `node` had at its crash is not on its disk.

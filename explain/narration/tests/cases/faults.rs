@@ -119,7 +119,10 @@ fn an_election_is_predicted_only_if_a_forecast_shows_it() {
     let replaced = explain_after("isolate 1\nrun until count(leaders) == 2\nrun 500ms\ncrash 1");
     assert_eq!(about_elections(&replaced), [keys::TOLD_CRASH_LED, keys::TOLD_CRASH_OTHER_LEADER]);
     let alone = play("cluster nodes=1\ncampaign 1\nrun until quiet\ncrash 1");
-    assert_eq!(about_elections(&explain(&alone)), [keys::TOLD_CRASH_LED_ALONE]);
+    assert_eq!(
+        about_elections(&explain(&alone)),
+        [keys::TOLD_CRASH_LED_ALONE, keys::TOLD_CRASH_BLOCKS_ELECTION]
+    );
     assert_eq!(explain(&alone).suggestion_key(), Some(keys::TOLD_RESTART_NEXT));
 }
 

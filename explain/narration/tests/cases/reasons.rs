@@ -62,3 +62,11 @@ fn a_commit_waits_for_a_leader_that_the_quorum_needs_or_that_sends_after_its_fsy
     assert_narrates(&script("etcdserver", "crash 3"), &["n2 has persisted x=1", waits], &[]);
     assert_narrates(&script("raftexample", ""), &[waits, "n1 has persisted x=1"], &[]);
 }
+
+#[test]
+fn the_crash_that_leaves_no_quorum_says_so() {
+    let one_down = "cluster nodes=3\ncampaign 1\nrun until quiet\ncrash 3";
+    let lost = "No voter can exchange messages with a quorum now.";
+    assert_narrates(one_down, &["n3 crashes."], &[lost]);
+    assert_narrates(&format!("{one_down}\ncrash 2"), &["n2 crashes.", lost], &["Heal"]);
+}

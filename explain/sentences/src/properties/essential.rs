@@ -17,10 +17,12 @@ const ESSENTIAL: &[Key] = &[
     TOLD_STILL_FULL, TOLD_REFILLS,
     // A write is discarded.
     TOLD_DROPS, TOLD_DROPS_UNCHECKED, TOLD_SNAPSHOT_DISCARDS, TOLD_CRASH_LOSES, TOLD_CRASH_COPY,
+    // The quorum is lost.
+    TOLD_CRASH_BLOCKS_ELECTION,
 ];
 
-/// Returns whether a sentence tells a change of role or of a `Progress` state, a full window or a
-/// discarded write. Such a sentence stays visible before any other reason does.
+/// Returns whether a sentence tells a change of role or of a `Progress` state, a full window, a
+/// discarded write or a lost quorum. Such a sentence stays visible before any other reason does.
 pub fn is_essential(sentence: Key) -> bool {
     ESSENTIAL.contains(&sentence)
 }

@@ -124,7 +124,7 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_CRASH_LED_NEXT], |j| {
         j.happens_later(|event| matches!(role_change(event), Some((.., StateType::Leader))))
     }),
-    (&[TOLD_CRASH_BLOCKS_ELECTION], |j| !j.can_elect()),
+    (&[TOLD_CRASH_BLOCKS_ELECTION, TOLD_HEAL_AND_RESTART], |j| !j.can_elect()),
     (&[TOLD_PANICKED, TOLD_PANICKED_WHY], |j| {
         j.node("node").host.panic.as_deref() == Some(j.text("reason"))
     }),
