@@ -6,6 +6,7 @@ use super::{cluster_state, commits, elections, vocabulary, votes};
 use crate::arg::Arg;
 use crate::draft::Draft;
 use crate::fact::typed_args;
+use crate::format::Depth;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use i18n::keys::*;
@@ -30,7 +31,7 @@ pub(super) fn leader_elected(step: &StepContext, event: &Event) -> Option<Draft>
     });
     let before_noop = noop_index.and_then(|index| step.entry_at(node, index - 1));
     let value = Arg::Entries(Vec::from_iter(before_noop.filter(Arg::has_client_data)));
-    let draft = Draft::new(TOLD_ELECTED, args)
+    let draft = vocabulary::draft(step, TOLD_ELECTED, args)
         .with_args(typed_args![value])
         .with_count(elections::count_of(step, view, granted));
     let mut draft = commits::with_joint_reason(draft, view);
@@ -39,9 +40,10 @@ pub(super) fn leader_elected(step: &StepContext, event: &Event) -> Option<Draft>
         draft = draft
             .first_true_reason(&[TOLD_ELECTED_WITH, TOLD_ELECTED_WHY])
             .suggest_step(TOLD_ELECTED_NEXT);
-        if voters(view).len() + view.config.learners.len() > 1 {
-            draft = draft.etcd_reason(step, TOLD_STARTS_PROBING);
-        }
+        // While the logs are empty, a `Match` of 0 needs no explanation.
+        let is_news = step.depth == Depth::Etcd || noop_index > Some(1);
+        let has_followers = voters(view).len() + view.config.learners.len() > 1;
+        draft = draft.reason_if(has_followers && is_news, TOLD_STARTS_PROBING);
     }
     let config = step.lab.config();
     let has_quota = config.is_some_and(|config| config.max_uncommitted_entries_size > 0);

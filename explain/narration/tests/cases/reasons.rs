@@ -70,3 +70,11 @@ fn the_crash_that_leaves_no_quorum_says_so() {
     assert_narrates(one_down, &["n3 crashes."], &[lost]);
     assert_narrates(&format!("{one_down}\ncrash 2"), &["n2 crashes.", lost], &["Heal"]);
 }
+
+#[test]
+fn a_new_leader_starts_again_with_match_0() {
+    let script = "cluster clock=off\ncampaign 1\nstabilize\ncampaign 2\nstabilize";
+    assert_narrates(script, &["n2 becomes the leader", "so Match is 0 for every follower."], &[]);
+    let paper = transcript(script, Locale::EN, Depth::Paper);
+    assert_eq!(paper.matches("so matchIndex is 0 for every follower.").count(), 1, "{paper}");
+}

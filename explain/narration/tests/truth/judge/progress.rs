@@ -161,7 +161,7 @@ pub(super) const CHECKS: Checks = &[
     }),
     (&[TOLD_STARTS_PROBING], |j| {
         let mut rows = j.node("node").progress.iter();
-        let is_probed = |row: &ProgressView| row.state == Probe && row.paused;
+        let is_probed = |row: &ProgressView| row.state == Probe && row.paused && row.matched == 0;
         j.state_confirms(rows.all(|row| row.follower == j.id("node") || is_probed(row)))
     }),
     (&[TOLD_PAUSED_PROBING], |j| j.has_paused("probed", Probe)),

@@ -95,7 +95,7 @@ fn a_crash_names_what_is_lost() {
             n1’s MsgVote does not reach n3. | n3 is down.
             n2 votes for n1 in term 2. | Their logs are equally up to date, according to n1’s request.
             n1 has 1 of 3 votes and needs 2. | Press → to follow the election.
-            n1 becomes the leader in term 2, with 2 of 3 votes. | It appends a no-op entry, because committing an entry of its term commits all earlier ones. Each Progress starts in Probe, pausing after one MsgApp. | Press → to follow the no-op entry.
+            n1 becomes the leader in term 2, with 2 of 3 votes. | It appends a no-op entry, because committing an entry of its term commits all earlier ones. It knows nothing about the other logs yet, so Match is 0 for every follower. Each Progress starts in Probe, pausing after one MsgApp. | Press → to follow the no-op entry.
             n1 starts to persist the no-op entry of term 2 from a Ready. | The node writes and fsyncs first, so 2 messages in the same Ready must wait. | Press → to see the next step.
             n1 has written the no-op entry of term 2 to its WAL, but the write is not durable yet. | Press C to crash n1 now. Select n1 before you press C.
             n1 has persisted the no-op entry of term 2. | Press → to see the next step.
