@@ -74,7 +74,10 @@ pub(super) fn campaign_started(step: &StepContext, event: &Event) -> Option<Draf
             if step.lab.recording().is_some() {
                 draft
             } else {
-                draft.reason(cause).first_true_reason(&[TOLD_CANNOT_WIN, consequence])
+                draft
+                    .reason(cause)
+                    .first_true_reason(&[TOLD_CANNOT_WIN, consequence])
+                    .reason_if(action.is_tick_of(node), TOLD_TIMEOUT_RANDOM)
             }
         }
     };

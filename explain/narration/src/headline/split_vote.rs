@@ -90,6 +90,7 @@ fn describe(step: &StepContext, split: &SplitVote) -> Draft {
         .with_args(typed_args![term = split.term, nodes = nodes.clone(), absent, others])
         .with_count(step.count_voters(first, votes))
         .about(&nodes)
+        .reason(TOLD_TIMEOUT_RANDOM)
         .reason_if(has_pre_vote, TOLD_SPLIT_VOTE_PRE_VOTE)
         .suggest_step(TOLD_FORWARD)
 }

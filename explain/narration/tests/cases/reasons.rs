@@ -78,3 +78,11 @@ fn a_new_leader_starts_again_with_match_0() {
     let paper = transcript(script, Locale::EN, Depth::Paper);
     assert_eq!(paper.matches("so matchIndex is 0 for every follower.").count(), 1, "{paper}");
 }
+
+#[test]
+fn a_timeout_and_a_split_vote_say_that_timeouts_are_random() {
+    let rule = "Each node draws its election timeout at random";
+    assert_narrates("cluster\nrun until leader", &["Its election timer expired", rule], &[]);
+    let split = script::library::source("split-vote").expect("the scenario is built in");
+    assert_narrates(split, &["Split vote", rule], &[]);
+}

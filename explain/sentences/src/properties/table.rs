@@ -32,7 +32,7 @@ pub(super) const SENTENCES: &[Row] = &[
     ]),
     row(&[
         TOLD_STANDS_HANDED_WHY, TOLD_VOTES_PERSISTED, TOLD_WOULD_VOTE_WHY, TOLD_REFUSES_WHY,
-        TOLD_REFUSES_VOTED_WHY, TOLD_VOTE_COUNTS_ONCE,
+        TOLD_REFUSES_VOTED_WHY, TOLD_VOTE_COUNTS_ONCE, TOLD_TIMEOUT_RANDOM,
     ]).rule(),
     row(&[TOLD_VOTES, TOLD_WOULD_VOTE]).routine().shared(node).importance(NotableOnce),
     row(&[TOLD_VOTES_WHY, TOLD_EQUALLY_UP_TO_DATE]).shared(node),

@@ -142,6 +142,8 @@ pub(super) const CHECKS: Checks = &[
             config.election_tick > 1 && j.ids("nodes").iter().all(has_drawn)
         })
     }),
+    // A timeout is drawn from `election_tick..2 * election_tick`.
+    (&[TOLD_TIMEOUT_RANDOM], |j| j.oracle.lab.config().is_none_or(|it| it.election_tick > 1)),
     (&[TOLD_SPLIT_VOTE_EVEN], |j| {
         j.ids("nodes") == [j.id("a"), j.id("b")]
             && j.split_votes() == Some(vec![j.number("have"); 2])
