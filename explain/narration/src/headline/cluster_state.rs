@@ -261,7 +261,8 @@ fn match_behind(step: &StepContext, leader: &NodeView, row: &ProgressView) -> Dr
                 return draft(TOLD_WAITS_UNSENT);
             }
             let draft = draft(TOLD_WAITS_ACK).with_args(typed_args![last]).at(&[last]);
-            progress::with_full_window(draft, progress::held_back(step, leader.id, row.follower))
+            let unsent = progress::held_back(step, leader.id, row.follower);
+            progress::with_full_window(step, draft, leader.id, unsent)
         }
     }
 }

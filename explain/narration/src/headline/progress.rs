@@ -344,12 +344,25 @@ pub(super) fn held_back(
     (row.state == Replicate && row.inflights.full && row.next <= last).then_some((row.next, last))
 }
 
-/// Adds the entries that are [`held_back`], if there are any.
-pub(super) fn with_full_window(draft: Draft, unsent: Option<(Index, Index)>) -> Draft {
+/// Adds the entries that are [`held_back`], if there are any, and whether they must go singly.
+pub(super) fn with_full_window(
+    step: &StepContext,
+    draft: Draft,
+    leader: NodeId,
+    unsent: Option<(Index, Index)>,
+) -> Draft {
     let Some((first, last)) = unsent else {
         return draft;
     };
-    draft.with_args(typed_args![unsent = Indexes(first, last)]).reason(TOLD_WINDOW_HOLDS_BACK)
+    let exceeds_limit = || {
+        let cluster = step.lab.cluster()?;
+        let size = |index| Some(cluster.entry(leader, index)?.encoded_size());
+        Some(size(first)? + size(first + 1)? > cluster.config().max_size_per_msg)
+    };
+    draft
+        .with_args(typed_args![unsent = Indexes(first, last)])
+        .reason(TOLD_WINDOW_HOLDS_BACK)
+        .reason_if(exceeds_limit() == Some(true), TOLD_ONE_PER_MESSAGE)
 }
 
 /// Iterates over the `Progress` of each member as `leader` had it when `action` started.

@@ -162,7 +162,7 @@ pub(super) fn entries_sent(step: &StepContext, event: &Event) -> Option<Draft> {
         let survivor = copies.find(|copy| in_flight.iter().any(|it| it.id == copy.id));
         draft.subject.message = survivor.map(|it| it.id);
     }
-    Some(progress::with_full_window(draft, batch.held_back).suggest_step(TOLD_FORWARD))
+    Some(progress::with_full_window(step, draft, from, batch.held_back).suggest_step(TOLD_FORWARD))
 }
 
 /// Describes a follower that catches up. Its append matters more than the commit index that the

@@ -86,3 +86,16 @@ fn a_timeout_and_a_split_vote_say_that_timeouts_are_random() {
     let split = script::library::source("split-vote").expect("the scenario is built in");
     assert_narrates(split, &["Split vote", rule], &[]);
 }
+
+#[test]
+fn a_full_window_names_the_size_limit_only_if_that_splits_the_entries() {
+    let script = |limit| {
+        format!(
+            "cluster inflight=1 max-size-per-msg={limit}\ncampaign 1\nrun until quiet
+            repeat 4 propose 1 x={{n}}\nrun 100ms"
+        )
+    };
+    let (full, single) = ("so entries 3–5 must wait.", "leaves room for only one of them");
+    assert_narrates(&script(10), &[full, single], &[]);
+    assert_narrates(&script(1_000), &[full], &[single]);
+}

@@ -26,6 +26,11 @@ const SCRIPTS: &[(Key, &str)] = &[
         "cluster host=etcdserver\ncampaign 1\nrun until quiet\nset node=1 fsync=400ms
             crash 3\nput 1 x=1\nrun 600ms",
     ),
+    (
+        TOLD_ONE_PER_MESSAGE,
+        "cluster inflight=1 max-size-per-msg=10\ncampaign 1\nrun until quiet
+            repeat 4 propose 1 x={n}\nrun 100ms",
+    ),
 ];
 
 #[test]

@@ -99,7 +99,7 @@ pub(super) const SENTENCES: &[Row] = &[
     row(&[TOLD_WRITTEN_WHY, TOLD_IN_MEMORY_WHY, TOLD_OLD_WRITE_WHY]).rule(),
     row(&[TOLD_COUNT_DISKS, TOLD_CONFIRMED_WHY]).claims(&[CopiesCanCommit]).counts_voters(),
     row(&[TOLD_SENDS]).routine().shared(others).importance(Sending),
-    row(&[TOLD_SENDS_SEVERAL, TOLD_WINDOW_HOLDS_BACK]).shared(others),
+    row(&[TOLD_SENDS_SEVERAL, TOLD_WINDOW_HOLDS_BACK, TOLD_ONE_PER_MESSAGE]).shared(others),
     row(&[TOLD_LOST]).routine().shared(to).importance(Loss),
     row(&[
         TOLD_LOST_CUT, TOLD_LOST_DROPPED, TOLD_LOST_NETWORK, TOLD_LOST_ALL, TOLD_LOST_SOME,

@@ -114,6 +114,16 @@ pub(super) const CHECKS: Checks = &[
         };
         followers.iter().all(is_full) && last == j.oracle.last_index(j.id("leader"))
     }),
+    (&[TOLD_ONE_PER_MESSAGE], |j| {
+        let ((first, last), leader) = (j.range("unsent"), j.node("leader"));
+        let carries_more = |event: &Event| {
+            matches!(event, Event::Network(NetworkEvent::Sent { message: m })
+                if (m.from, m.term) == (leader.id, leader.term)
+                    && m.entries.is_some_and(|it| it.0 == first && it.1 > first))
+        };
+        let is_limited = j.oracle.lab.config().is_some_and(|it| it.max_size_per_msg < u64::MAX);
+        first < last && is_limited && !j.happens_soon(carries_more)
+    }),
     (&[TOLD_SNAPSHOT_KEEPS_NEXT], |j| {
         j.number("next") <= j.number("index")
             && j.queued_snapshot(|stored| stored + 1 == j.number("next"))
