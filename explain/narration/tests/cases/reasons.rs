@@ -99,3 +99,10 @@ fn a_full_window_names_the_size_limit_only_if_that_splits_the_entries() {
     assert_narrates(&script(10), &[full, single], &[]);
     assert_narrates(&script(1_000), &[full], &[single]);
 }
+
+#[test]
+fn in_chinese_too_a_leader_only_learns_of_a_commit() {
+    let script = "cluster clock=off\ncampaign 1\nstabilize\npropose 1 x=1\nstabilize";
+    let text = transcript(script, Locale::ZH, Depth::Paper);
+    assert!(text.contains("n1 得知 x=1 已提交。"), "{text}");
+}
