@@ -8,6 +8,7 @@ use crate::fact::typed_args;
 use crate::format;
 use crate::report::{HeadlineSubject, Report};
 use crate::step_context::StepContext;
+use cluster::HostKind;
 use cluster::event::{Event, LogEvent};
 use i18n::keys::*;
 use raft_core::{EntryId, Index, MessageType, NodeId, Term};
@@ -321,9 +322,11 @@ impl Step<'_> {
         };
         let [old, new] = [old, new].map(|it| format!("\"{}\"", shorten(&it.unwrap_or_default())));
         let is_running = self.after.cluster().is_some_and(|it| it.role(node).is_some());
+        let is_server = self.after.config().is_some_and(|it| it.host == HostKind::EtcdServer);
+        let channel = if is_server { "applyc" } else { "commitC" };
         Draft::new(
             TOLD_FOLLOW_STORED,
-            typed_args![key = shorten(&key), old_value = old, new_value = new],
+            typed_args![key = shorten(&key), old_value = old, new_value = new, channel],
         )
         .reason_if(is_running, change)
     }

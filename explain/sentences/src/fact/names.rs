@@ -47,11 +47,11 @@ facts! { Count:
 }
 
 facts! { Any:
-    applied_entries = "applied", awaited, ballot, carried, cause, config, discarded, entries,
-    first_value, forbids, groups, half, kept, key, matches, message, messages, name, needed,
-    new_value = "new", newest, old_config, old_value = "old", open, other, other_values, reason, reply,
-    report, revived, role, rule, setting, several, short, tail, text, unsent, value, values, when,
-    write,
+    applied_entries = "applied", awaited, ballot, carried, cause, channel, config, discarded,
+    entries, first_value, forbids, groups, half, kept, key, matches, message, messages, name,
+    needed, new_value = "new", newest, old_config, old_value = "old", open, other, other_values,
+    reason, reply, report, revived, role, rule, setting, several, short, tail, text, unsent, value,
+    values, when, write,
 }
 
 // The names that differ between etcd and the paper.

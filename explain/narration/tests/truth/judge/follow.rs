@@ -272,6 +272,10 @@ pub(super) const CHECKS: Checks = &[
     }),
     (&[TOLD_FOLLOW_APPLIED], |j| j.applies_followed(false)),
     (&[TOLD_FOLLOW_STORED], |j| j.applies_followed(true)),
+    (&[TOLD_FOLLOW_STORED], |j| {
+        let receiver = if j.text("channel") == "applyc" { "applyAll" } else { "readCommits" };
+        j.oracle.calls.iter().any(|call| call.function.etcd == receiver)
+    }),
     (&[TOLD_FOLLOW_KEY_KEPT], |j| matches!(j.key_values(), [old, new] if old == new)),
     (
         &[TOLD_FOLLOW_KEY_CREATED],

@@ -41,6 +41,15 @@ fn follow_to_end(store: &mut Store) -> Vec<String> {
 }
 
 #[test]
+fn a_write_in_etcds_server_reaches_the_store_on_applyc() {
+    let mut store = Store::fresh();
+    store.open_script_text("cluster host=etcdserver\ncampaign 1\nrun until quiet\npropose 1 x=1");
+    store.reduce(Time::End);
+    let told = follow_to_end(&mut store).concat();
+    assert!(told.contains("receives x=1 on applyc.") && !told.contains("commitC"), "{told}");
+}
+
+#[test]
 fn the_write_of_the_start_page_is_followed_to_a_followers_store_and_back() {
     let mut store = start_page();
     let reasons = follow_to_end(&mut store);
