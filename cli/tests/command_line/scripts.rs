@@ -136,6 +136,19 @@ fn tell_prints_the_history_with_its_counts_in_either_language() {
 }
 
 #[test]
+fn tell_prints_the_heartbeats_of_an_idle_cluster_once() {
+    let dir = TestDir::new("tell-idle");
+    for options in ["", "checkquorum=true"] {
+        let [short, long] = ["1s", "10s"].map(|time| {
+            dir.write("a.raft", &format!("cluster {options}\ncampaign 1\nrun {time}\n"));
+            dir.exits(0, "tell a.raft --details").out
+        });
+        assert!(short.contains("MsgHeartbeat resets"), "{short}");
+        assert_eq!(long, short);
+    }
+}
+
+#[test]
 fn tell_reports_script_errors_in_its_language() {
     let dir = TestDir::new("chinese-errors");
     dir.write("a.raft", "cluster nodes=3\ncrush 1\nput 9 x=1\n");

@@ -56,7 +56,8 @@ impl Transcript {
                 self.narrator.abridge(timeline, depth, narration::explain_step(timeline, depth))
             }
         };
-        let is_heartbeat = kinds.contains(EventKinds::QUIET);
+        let is_heartbeat =
+            timeline.last_input().is_some_and(|it| timeline::is_idle_step(&it, timeline.events()));
         if !is_heartbeat {
             self.heartbeats.clear();
         }

@@ -34,5 +34,5 @@ pub use inputs::Inputs;
 pub use key_steps::is_key_step;
 pub use requests::{RequestResult, RequestSpan};
 pub use step_summaries::StepSummaries;
-pub use step_summary::{StepSummary, Stop};
+pub use step_summary::{StepSummary, Stop, is_idle_step};
 pub use timeline::{ACTION_LIMIT, INPUT_LIMIT, SEARCH_LIMIT, Timeline};

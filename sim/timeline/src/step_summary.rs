@@ -66,9 +66,7 @@ impl StepSummary {
         previous_ordinal: usize,
     ) -> Self {
         let mut kinds = step_event_kinds(events);
-        let is_automatic =
-            input.is_passing_time() || matches!(input, Input::Node(_, NodeInput::Tick));
-        let quiet = is_automatic && events.iter().all(is_quiet);
+        let quiet = is_idle_step(input, events);
         if quiet {
             kinds |= EventKinds::QUIET;
         }
@@ -93,6 +91,13 @@ impl StepSummary {
         self.kinds.remove(EventKinds::QUIET);
         self.ordinal += 1;
     }
+}
+
+/// Returns whether a step has only ticks and heartbeats. Its summary is then
+/// [quiet](EventKinds::QUIET), except for a heartbeat now and then in an idle cluster.
+pub fn is_idle_step(input: &Input, events: &[Event]) -> bool {
+    let is_automatic = input.is_passing_time() || matches!(input, Input::Node(_, NodeInput::Tick));
+    is_automatic && events.iter().all(is_quiet)
 }
 
 /// Returns the union of the kinds of a step's events.
