@@ -140,6 +140,9 @@ fn for_each_scope(event: &Event, add: &mut dyn FnMut(NodeId, Scope)) {
         }
         Event::Log(LogEvent::Committed { node, .. }) => add(*node, Scope::One(Variable::Committed)),
         Event::Log(LogEvent::Applied { node, .. }) => add(*node, Scope::One(Variable::LastApplied)),
+        Event::Log(LogEvent::RejectHandled { leader, follower, .. }) => {
+            add(*leader, Scope::One(Variable::Next(*follower)));
+        }
         Event::Log(LogEvent::ProgressChanged { leader, follower, before, after }) => {
             let fields = [
                 (Variable::Match(*follower), before.matched != after.matched),

@@ -6,7 +6,7 @@ use super::{Variable, Watch};
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::input::{Input, MessageId, NodeInput};
 use cluster::view::{HostStage, Internals, MessageFields, NodeView};
-use raft_core::{Index, MessageType, NodeId};
+use raft_core::{Index, MessageType, NodeId, RaftEvent};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use timeline::Timeline;
 use timeline::lab::Lab;
@@ -177,7 +177,18 @@ impl Oracle {
             let (id, values) = (view.id, values(lab, &view));
             let before = std::mem::replace(&mut self.node(id).values, values.clone());
             let gone = before.iter().filter(|(name, _)| !values.contains_key(*name));
-            let new = values.iter().filter(|(name, it)| before.get(*name) != Some(it));
+            // raft logs `Next` between moving it back and sending from there.
+            let logged = Vec::from_iter(events.iter().filter_map(|event| match event {
+                Event::Node(NodeEvent::Raft {
+                    node,
+                    event: RaftEvent::DecreasedProgress { peer, progress, .. },
+                }) if *node == id => Some((Variable::Next(*peer), progress.next.to_string())),
+                _ => None,
+            }));
+            let new = values.iter().filter(|(name, it)| {
+                before.get(*name) != Some(it)
+                    || logged.iter().any(|was| was.0 == it.0 && was != *it)
+            });
             let changed = gone.chain(new).map(|(_, (variable, _))| *variable);
             self.changes.extend(changed.map(|variable| (position, Watch { node: id, variable })));
             if let Some(internals) = lab.internals(id) {

@@ -2,6 +2,7 @@
 
 use crate::past::{Past, STATE_GAP};
 use crate::role::role_key;
+use cluster::event::{Event, LogEvent};
 use i18n::Key;
 use raft_core::{NodeId, ProgressState, Term};
 use std::fmt;
@@ -57,6 +58,19 @@ impl Watch {
             Variable::State(id) => progress(id).map(|it| Reading::State(it.state)),
         };
         reading.unwrap_or(Reading::Absent)
+    }
+
+    /// Returns whether an event moves the variable back. Sending can move it forward again in the
+    /// same step, so the states around the step need not differ.
+    fn backs_off(self, event: &Event) -> bool {
+        let Event::Log(LogEvent::RejectHandled {
+            leader, follower, next_before, next_after, ..
+        }) = *event
+        else {
+            return false;
+        };
+        (self.node, self.variable) == (leader, Variable::Next(follower))
+            && next_before != next_after
     }
 
     /// Returns the node that the variable describes, if it is part of a `Progress`.
@@ -138,10 +152,11 @@ impl Scan {
     fn transitions(&self, past: &mut Past, candidates: &[usize]) -> Vec<Transition> {
         let mut value = self.watch.read(&past.lab(candidates[0] - 1));
         let mut found = Vec::new();
-        past.visit(candidates, &mut |position, lab, _| {
+        past.visit(candidates, &mut |position, lab, events| {
             let after = self.watch.read(lab);
             let before = std::mem::replace(&mut value, after.clone());
-            found.extend((before != after).then_some(Transition { position, before, after }));
+            let has_changed = before != after || events.iter().any(|it| self.watch.backs_off(it));
+            found.extend(has_changed.then_some(Transition { position, before, after }));
         });
         found
     }

@@ -158,7 +158,7 @@ fn every_kind_of_value_starts_at_the_code_that_decided_it() {
         Why is State Replicate?
         step 35 n1 handle_append_acceptance `Probe => pr.become_replicate(),` «StateProbe → StateReplicate» n1 moves n2’s Progress from Probe to Replicate. The logs match up to index 6, so the leader can send entries without waiting for each response.
         Why is State Replicate?
-        step 21 n1 count_vote `self.become_leader();` «StateProbe → StateReplicate» n1 becomes the leader in term 4, with 2 of 3 votes. It appends a no-op entry, because committing an entry of its term commits all earlier ones. Each Progress starts in Probe, pausing after one MsgApp.
+        step 21 n1 count_vote `self.become_leader();` «StateProbe → StateReplicate» n1 becomes the leader in term 4, with 2 of 3 votes. It appends a no-op entry, because committing an entry of its term commits all earlier ones. It knows nothing about the other logs yet, so Match is 0 for every follower. Each Progress starts in Probe, pausing after one MsgApp.
     "#]]
     .assert_eq(&first_rows.concat());
 }
@@ -442,4 +442,13 @@ fn a_question_about_a_role_or_a_term_also_selects_the_node() {
         assert!(store.screen().shows_why());
         assert_eq!(store.selection.node, Some(node));
     }
+}
+
+#[test]
+fn a_value_that_changes_and_changes_back_in_one_step_is_traced_to_that_step() {
+    let mut store = Store::with_options(&[("scenario", "follower-into-snapshot"), ("step", "119")]);
+    ask(&mut store, 1, Variable::Next(3));
+    assert_eq!(positions(&store)[0], 119);
+    let text = store.why_text();
+    assert!(text.contains("pr.become_snapshot(") && text.contains("«2 → 4»"), "{text}");
 }
