@@ -7,7 +7,7 @@ use crate::view_model::labels;
 use ::narration::running_nodes_by_term;
 use cluster::view::NodeView;
 use diagram::context::DiagramContext;
-use raft_core::{ConfState, Index, NodeId, StateType};
+use raft_core::{ConfState, Index, NodeId, Rule, StateType};
 use timeline::lab::Lab;
 
 /// The content of the quorum panel.
@@ -79,20 +79,28 @@ pub fn quorum(scene: Scene) -> QuorumVm {
         .iter()
         .map(|node| match node.role {
             StateType::Leader => commit_meter(locale, lab, node),
-            _ => vote_meter(locale, scene.depth, node),
+            _ => vote_meter(locale, lab, scene.depth, node),
         })
         .collect();
     QuorumVm {
-        config: node.map_or_else(String::new, |node| describe_config(locale, &node.config)),
+        config: node.map_or_else(String::new, |node| describe_config(locale, lab, &node.config)),
         change: node.and_then(|node| describe_pending_change(locale, lab, node)),
         meters,
     }
 }
 
-/// Describes the voters, the size of a majority and the learners.
-fn describe_config(locale: Locale, config: &ConfState) -> String {
+/// Returns a text about majorities as it holds under the rules that are enabled.
+fn under_rules(locale: Locale, lab: &Lab, text: String) -> String {
+    if lab.rules().raft().holds(Rule::QuorumSize) {
+        return text;
+    }
+    text.replace(&*locale.get(keys::WORD_MAJORITY), &locale.get(keys::WORD_SMALL_QUORUM))
+}
+
+/// Describes the voters, the size of a quorum and the learners.
+fn describe_config(locale: Locale, lab: &Lab, config: &ConfState) -> String {
     let voters = labels::nodes(locale, &config.voters);
-    let needed = status::majority(config.voters.len());
+    let needed = status::quorum_size(lab.rules(), &config.voters);
     let mut text = if config.voters_outgoing.is_empty() {
         let all = config.voters.len();
         locale.format(keys::QUORUM_CONFIG, args![voters, needed, all])
@@ -104,7 +112,7 @@ fn describe_config(locale: Locale, config: &ConfState) -> String {
         let learners = labels::nodes(locale, &config.learners);
         text.push_str(&locale.format(keys::QUORUM_LEARNERS, args![learners]));
     }
-    text
+    under_rules(locale, lab, text)
 }
 
 /// Describes the pending membership change: either leaving a joint configuration, or a change in
@@ -133,6 +141,7 @@ fn describe_pending_change(locale: Locale, lab: &Lab, node: &NodeView) -> Option
 /// future learners. `member` builds the view model of each node.
 fn majorities(
     locale: Locale,
+    lab: &Lab,
     config: &ConfState,
     member: impl Fn(NodeId) -> MemberVm,
 ) -> (Vec<MajorityVm>, Vec<MemberVm>) {
@@ -142,7 +151,7 @@ fn majorities(
         MajorityVm {
             label,
             have: agreeing.count(),
-            needed: status::majority(voters.len()),
+            needed: status::quorum_size(lab.rules(), voters),
             members,
         }
     };
@@ -172,7 +181,7 @@ fn commit_meter(locale: Locale, lab: &Lab, leader: &NodeView) -> MeterVm {
             response: if matched >= index { Response::Yes } else { Response::Pending },
         }
     };
-    let (majorities, learners) = majorities(locale, &leader.config, member);
+    let (majorities, learners) = majorities(locale, lab, &leader.config, member);
     let has_majority = majorities.iter().all(|majority| majority.have >= majority.needed);
     let node = labels::node(leader.id);
     let status = if !is_pending {
@@ -186,7 +195,7 @@ fn commit_meter(locale: Locale, lab: &Lab, leader: &NodeView) -> MeterVm {
         title: locale.format(keys::QUORUM_COMMIT, args![node, term = leader.term, index]),
         majorities,
         learners,
-        status,
+        status: under_rules(locale, lab, status),
         reached: !is_pending,
     }
 }
@@ -198,7 +207,7 @@ fn is_from_older_term(lab: &Lab, leader: &NodeView, index: Index) -> bool {
 }
 
 /// Returns the meter for a candidate's votes.
-fn vote_meter(locale: Locale, depth: Depth, candidate: &NodeView) -> MeterVm {
+fn vote_meter(locale: Locale, lab: &Lab, depth: Depth, candidate: &NodeView) -> MeterVm {
     let ballots = diagram::labels::ballots(depth, candidate);
     let member = |id: NodeId| {
         let vote = ballots.iter().find(|(voter, _)| *voter == id);
@@ -210,7 +219,7 @@ fn vote_meter(locale: Locale, depth: Depth, candidate: &NodeView) -> MeterVm {
         let node = labels::node(id);
         MemberVm { title: locale.format(key, args![node]), node, value: String::new(), response }
     };
-    let (majorities, learners) = majorities(locale, &candidate.config, member);
+    let (majorities, learners) = majorities(locale, lab, &candidate.config, member);
     let reached = majorities.iter().all(|majority| majority.have >= majority.needed);
     let key = if candidate.role == StateType::PreCandidate {
         keys::QUORUM_PRE_VOTE
@@ -269,6 +278,20 @@ mod tests {
         let meter = &quorum(store.scene()).meters[0];
         assert!(meter.reached && meter.majorities[0].have >= 2, "{meter:?}");
         assert_eq!(summary(&store), "committed up to 2");
+    }
+
+    #[test]
+    fn without_the_rule_quorum_size_the_panel_has_the_smaller_quorum() {
+        let mut store = Store::fresh();
+        store.open_script_text(
+            "cluster nodes=5 clock=off rules-off=quorum-size\npartition (1,2) (3,4,5)
+            campaign 1\nstabilize",
+        );
+        store.reduce(Time::End);
+        let shown = quorum(store.scene());
+        assert!(shown.config.ends_with("A quorum is 2 of 5."), "{}", shown.config);
+        let (meter, count) = (&shown.meters[0], &shown.meters[0].majorities[0]);
+        assert_eq!((meter.reached, count.have, count.needed), (true, 2, 2));
     }
 
     #[test]
