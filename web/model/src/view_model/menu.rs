@@ -96,8 +96,18 @@ pub(crate) fn branch_choices(scene: Scene) -> Vec<Choice> {
     branches.map(choice).collect()
 }
 
-/// Names a branch after the step at which it forks and after its first input.
+/// Names a branch after its start. If another branch starts alike, adds its name in the timeline.
 pub(crate) fn branch_name(scene: Scene, branch: &Branch) -> String {
+    let start = branch_start(scene, branch);
+    let mut others = scene.run.timeline.branches().iter().filter(|it| it.name != branch.name);
+    if others.any(|it| branch_start(scene, it) == start) {
+        return format!("{start} · {}", branch.name);
+    }
+    start
+}
+
+/// Describes the step at which a branch forks, and its first input.
+fn branch_start(scene: Scene, branch: &Branch) -> String {
     let at = branch.at;
     match branch.first_action() {
         Some(input) => {

@@ -111,6 +111,24 @@ mod tests {
     use cluster::input::{Input, NodeInput};
 
     #[test]
+    fn branches_with_the_same_first_action_have_different_names() {
+        let mut store = Store::fresh();
+        let fork = store.position();
+        for (first, second) in [(2, 1), (3, 1), (2, 3), (1, 2)] {
+            store.reduce(Time::Seek(fork));
+            store.reduce(Input::Node(first, NodeInput::Crash));
+            store.reduce(Input::Node(second, NodeInput::Crash));
+        }
+        let choices = crate::view_model::menu::branch_choices(store.scene());
+        let names = Vec::from_iter(choices.into_iter().map(|it| it.label));
+        expect_test::expect![[r#"
+            from step 138: crash (n2) · main
+            from step 138: crash (n3)
+            from step 138: crash (n2) · b2"#]]
+        .assert_eq(&names.join("\n"));
+    }
+
+    #[test]
     fn a_branch_starts_at_its_fork_and_a_click_switches_to_it() {
         let drawing = |store: &Store| {
             super::super::from_timeline(
