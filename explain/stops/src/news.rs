@@ -56,11 +56,31 @@ pub(crate) struct Told {
     targets: Vec<NodeId>,
     /// Whether an election or a repair is in progress, so that a write is not an ordinary one.
     is_disturbed: bool,
+    /// The last index before the user's latest write. The entries up to it are only summed up.
+    earlier: Index,
 }
 
 impl Told {
     pub(crate) fn is_ordinary(&self) -> bool {
         !self.is_disturbed
+    }
+
+    /// Makes the write that an action proposes, if any, the one whose stages are told.
+    pub(crate) fn turn_to_action(&mut self, run: &Timeline) -> Option<()> {
+        let node = run.events().iter().find_map(|event| match event {
+            Event::Node(NodeEvent::Proposed { node, .. }) => Some(*node),
+            _ => None,
+        })?;
+        let cluster = run.lab().cluster()?;
+        let leader = cluster.raft(node)?.lead();
+        let last = cluster.raft(leader)?.log().last_index();
+        self.earlier = last.saturating_sub(Index::from(leader == node));
+        Some(())
+    }
+
+    /// Returns whether a move is only about entries before the user's latest write.
+    pub(crate) fn is_earlier(&self, it: Move) -> bool {
+        it.entries.1 <= self.earlier
     }
 
     fn is_first(&mut self, item: Item) -> bool {
@@ -203,7 +223,10 @@ impl Told {
         let importance = match row.importance {
             Stated::Minor => return None,
             _ if repeats_count(run, headline.key()) => return None,
-            Stated::Sending | Stated::OnQuorum if is_about_no_op(run) => return None,
+            Stated::Sending | Stated::OnQuorum if !has_write_after(run, 0) => return None,
+            Stated::Sending | Stated::OnQuorum if !has_write_after(run, self.earlier) => {
+                self.of_recurring(run, headline, Detail, None)?
+            }
             Stated::Sending => self.of_routine(Routine::Sent)?,
             Stated::OnQuorum => self.of_routine(Routine::OnQuorum)?,
             Stated::Loss => self.is_first(Item::Loss).then_some(Detail)?,
@@ -239,8 +262,11 @@ impl Told {
         is_sent || self.witness.is_some()
     }
 
-    /// Weighs a move. Returns `None` for another follower's, or for that of a further write.
+    /// Weighs a move. Returns `None` for another follower's, or for that of another write.
     pub(crate) fn of_move(&mut self, run: &Timeline, it: Move, is_leader: bool) -> Option<News> {
+        if self.is_earlier(it) && !catches_up(run, it) {
+            return None;
+        }
         if !is_leader {
             if *self.witness.get_or_insert(it.node) != it.node {
                 return None;
@@ -313,18 +339,18 @@ fn is_request_or_response(event: &Event) -> bool {
     }
 }
 
-/// Returns whether the step sends or persists nothing but no-op entries.
-fn is_about_no_op(run: &Timeline) -> bool {
+/// Returns whether the step sends or persists an entry after `index` that is more than a no-op.
+fn has_write_after(run: &Timeline, index: Index) -> bool {
     let Some(cluster) = run.lab().cluster() else {
-        return false;
+        return true;
     };
-    !run.events().iter().any(|event| match event {
+    run.events().iter().any(|event| match event {
         Event::Network(NetworkEvent::Sent { message }) => {
-            message.text.message().entries.iter().any(is_write)
+            message.text.message().entries.iter().any(|it| it.index > index && is_write(it))
         }
-        Event::Node(NodeEvent::StageDone { node, work, .. }) => {
-            work.entries.is_some_and(|entries| has_write(cluster, *node, entries))
-        }
+        Event::Node(NodeEvent::StageDone { node, work, .. }) => work
+            .entries
+            .is_some_and(|entries| entries.1 > index && has_write(cluster, *node, entries)),
         _ => false,
     })
 }

@@ -134,6 +134,9 @@ impl Passage {
         if is_action || position == self.start {
             self.activity = Activity::new(lab);
         }
+        if is_action {
+            self.told.turn_to_action(&self.cursor);
+        }
         let is_about_event = if load::is_routine(&self.cursor) {
             self.read_steady_write()
         } else {
@@ -266,8 +269,9 @@ impl Passage {
         let Some(cluster) = run.lab().cluster() else {
             return false;
         };
+        let all = moves::of_step(cluster, run.events(), self.depth);
         let mut weighed = Vec::new();
-        for it in moves::of_step(cluster, run.events(), self.depth) {
+        for &it in &all {
             let is_leader = cluster.role(it.node) == Some(StateType::Leader);
             let commits = is_leader && it.stage == Stage::Committed;
             if has_write(cluster, it.node, it.entries) {
@@ -276,10 +280,19 @@ impl Passage {
                 weighed.push((it, commits, Some((Importance::Outcome, Episode::Election))));
             }
         }
+        let news = weighed.iter().filter_map(|(.., news)| *news).max();
+        // A summary gives the present value of `applied`, so it ends before a move that it omits.
+        let sums_up = news.is_none() && self.told.is_ordinary();
+        let is_outdated = |old: &Move| {
+            let is_omitted = |it: &Move| !sums_up || weighed.iter().all(|(other, ..)| other != it);
+            let mut later = all.iter().filter(|it| (it.node, it.stage) == (old.node, old.stage));
+            old.stage == Stage::Applied && later.any(is_omitted)
+        };
+        self.close(|_, summary| summary.moves.iter().any(is_outdated));
         // The moves of one step share a stop.
-        if let Some((importance, episode)) = weighed.iter().filter_map(|(.., news)| *news).max() {
+        if let Some((importance, episode)) = news {
             let moves = weighed.iter().map(|(it, ..)| *it).collect();
-            self.add(Stop { moves, ..Stop::new(run, importance, episode) });
+            self.add(Stop { moves, ..Stop::new(&self.cursor, importance, episode) });
             return true;
         }
         for &(it, commits, _) in &weighed {
@@ -293,8 +306,8 @@ impl Passage {
     fn sum_up_move(&mut self, it: Move, commits: bool) {
         let is_implied = matches!(it.stage, Stage::Appended | Stage::Stable | Stage::Committed);
         if commits || !is_implied && self.told.is_ordinary() {
-            let importance =
-                if is_result(&self.cursor, it) { Importance::Outcome } else { Importance::Detail };
+            let is_outcome = is_result(&self.cursor, it) && !self.told.is_earlier(it);
+            let importance = if is_outcome { Importance::Outcome } else { Importance::Detail };
             let stop =
                 Stop { moves: vec![it], ..Stop::new(&self.cursor, importance, Episode::Writes) };
             self.sum_up(Summary::Moves(it.stage), stop);

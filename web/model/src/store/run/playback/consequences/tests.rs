@@ -5,6 +5,7 @@ use crate::action::{
     Time, View,
 };
 use crate::store::Store;
+use crate::store::base::prefs::Depth;
 use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::narration::narration;
 use crate::view_model::rich_text::plain;
@@ -280,4 +281,60 @@ fn a_seek_cancels_the_wait_at_a_headline() {
     store.reduce(Time::TogglePlay);
     store.reduce(Time::Elapsed(FRAME_MS));
     assert!(store.playback.display_ms > 0.0);
+}
+
+#[test]
+fn the_latest_write_is_told_and_not_one_that_is_already_in_progress() {
+    let mut told = String::new();
+    for (depth, steps) in [(Depth::Etcd, 0), (Depth::Paper, 0), (Depth::Paper, 3)] {
+        let mut store = Store::with_options(&[("keys", "page")]);
+        store.reduce(View::Depth(depth));
+        assert!(store.run.is_start_run());
+        (0..steps).for_each(|_| assert!(store.run.timeline.step()));
+        store.reduce(Client::Draft("city=Oslo".to_owned()));
+        store.reduce_from_user(Client::ProposeDraft.into());
+        told += &(store.watch_playback().join("\n") + "\n\n");
+    }
+    expect_test::expect![[r#"
+        n1 appends city=Oslo to its log as entry 8.
+        n1 appends entries 7–8 to Storage.
+        n1 sends entries 7–8 to n2.
+        Entries 7–8 leave n1’s unstable.
+        n2 appends city=Oslo in memory (unstable).
+        Entries 7–8 are on a quorum of disks in the leader’s term and can no longer be lost, but no node knows that yet.
+        n2 appends entries 7–8 to Storage.
+        Entries 7–8 leave n2’s unstable.
+        n1 knows that city=Oslo is committed.
+        The client receives the response to city=Oslo.
+        n1 moves applied to 8.
+        n2 learns that city=Oslo is committed.
+        n2 moves applied to 8.
+        n3 starts an election for term 3.
+        n3 is behind, and messages between it and n1 are blocked in at least one direction.
+
+        n1 appends city=Oslo to its log as entry 8.
+        n1 has persisted entries 7–8.
+        n1 sends entries 7–8 to n2.
+        n2 appends city=Oslo in memory.
+        Entries 7–8 are committed: a quorum has persisted them. No node knows that yet.
+        n1 knows that city=Oslo is committed.
+        The client receives the response to city=Oslo.
+        n2 learns that city=Oslo is committed.
+        n2 applies city=Oslo.
+        n3 starts an election for term 3.
+        n3 is behind, and messages between it and n1 are blocked in at least one direction.
+
+        n1 appends city=Oslo to its log as entry 8.
+        n1 has persisted city=Oslo.
+        n1 sends city=Oslo to n2.
+        n2 appends city=Oslo in memory.
+        Entries 7–8 are committed: a quorum has persisted them. No node knows that yet.
+        n1 knows that city=Oslo is committed.
+        The client receives the response to city=Oslo.
+        n2 learns that city=Oslo is committed.
+        n2 applies city=Oslo.
+        n3 starts an election for term 3.
+        n3 is behind, and messages between it and n1 are blocked in at least one direction.
+
+    "#]].assert_eq(&told);
 }

@@ -82,10 +82,10 @@ fn at_mark_from(script: &str) -> Store {
 fn further_commits_and_applies_are_summed_up() {
     let mut store = at_mark_from(include_str!("later-commits-are-skipped.raft"));
     expect![[r#"
-        89: n1 knows that x=1 is committed.
-        91: n1 knows that entries 3–4 are committed.
+        90: n1 knows that entries 2–3 are committed.
+        91: n1 knows that x=3 is committed.
         99: n1 moves applied to 4.
-        100: n2 learns that x=1 is committed.
+        102: n2 learns that x=3 is committed.
         110: n2 moves applied to 4.
         115: n3 moves applied to 4.
         121: x=1, x=2, x=3 are committed and applied on every node."#]]
@@ -115,21 +115,27 @@ fn a_stop_has_the_same_sentence_and_picture_after_a_reload() {
         174: n1 appends entries 2–41 to Storage.
         175: n1 sends entries 2–9 to n2, n3.
         176: Entries 2–41 leave n1’s unstable.
-        189: n2 appends x=1 in memory (unstable).
+        177: n3’s MsgHeartbeatResp makes n1 check on that follower’s log.
         200: Entries 2–3 are on a quorum of disks in the leader’s term and can no longer be lost, but no node knows that yet.
-        202: n2 appends entries 2–3 to Storage.
-        213: Entries 2–3 leave n2’s unstable.
         236: n1 knows that x=1 is committed.
+        239: n1 sends entries 10–41 to n2.
         240: The client receives the response to x=1.
-        241: n1 moves applied to 2.
         247: n1 knows that x=2 is committed.
         254: The client receives the responses to 4 writes: x=2 to x=5.
+        268: n1 knows that entries 2–9 are committed.
+        280: The client receives the responses to 3 more writes: x=6, x=7, x=8.
         282: n2 learns that x=1 is committed.
+        294: Entries 10–41 are on a quorum of disks in the leader’s term and can no longer be lost, but no node knows that yet.
+        295: n2 appends entries 10–41 to Storage.
         298: n2 moves applied to 2.
         311: n3 appends entries 2–41 to Storage.
-        346: n1 knows that entries 3–41 are committed.
-        351: The client receives the responses to 35 more writes: x=6 to x=40.
-        382: n1, n2, n3 move applied to 41.
+        340: n1, n2, n3 move applied to 9.
+        346: n1 knows that entries 10–41 are committed.
+        351: The client receives the responses to 32 writes: x=9 to x=40.
+        352: n1 moves applied to 41.
+        376: n3 moves applied to 41.
+        377: n2 learns that entries 10–41 are committed.
+        382: n2 moves applied to 41.
         394: x=1 to x=40 are committed and applied on every node."#]]
     .assert_eq(&told.join("\n"));
 }
