@@ -203,7 +203,7 @@ impl Judge<'_> {
             *count += 1;
         }
         if counts != before {
-            self.history.counts.push_back((position, counts));
+            self.history.counts.push(position, counts);
         }
     }
 

@@ -3,7 +3,7 @@
 use super::History;
 use super::elections::StepDown;
 use super::operation::{Effect, Fate, OperationId};
-use super::periods::Wait;
+use super::periods::SlowPart;
 use super::repairs::{CatchUp, Discard};
 use super::replay::Step;
 use super::transfers::TransferEnd;
@@ -15,7 +15,10 @@ use cluster::kv::Reply;
 use cluster::view::Stale;
 use i18n::keys::{self, Key};
 use narration::format::Depth;
-use raft_core::{ConfState, EntryId, Index, MessageType, NodeId, Term};
+use raft_core::{ConfState, EntryId, Index, MessageType, NONE, NodeId, Term};
+use sentences::claims::ClaimChecker;
+use sentences::step_context::StepContext;
+use sentences::typed_args;
 use std::sync::Arc;
 
 #[derive(Clone)]
@@ -46,7 +49,11 @@ pub(super) enum Happening {
     /// The bad period with this number has its first write.
     BadPeriod(usize),
     /// A follower no longer keeps up with the steady writes.
-    FallsBehind(NodeId, Wait),
+    FallsBehind {
+        node: NodeId,
+        leader: NodeId,
+        parts: Vec<SlowPart>,
+    },
     /// A follower gets one snapshot after another. The previous one `has_arrived`, or is lost.
     SnapshotAgain {
         leader: NodeId,
@@ -96,7 +103,6 @@ pub(super) enum Happening {
     Effect(OperationId, Effect),
     /// A crash has taken these writes from a node's log.
     Unsynced(NodeId, Vec<OperationId>),
-    /// A follower discards entries, but does not catch up in the same step.
     Discard(NodeId, Discard),
     CaughtUp(Box<CatchUp>),
     /// A repair has ended while newer steady writes are in flight.
@@ -256,9 +262,25 @@ impl Happening {
             ) => (node, has_arrived) == (other, same),
             (Discard(_, discard), Discard(_, other)) => discard == other,
             (Happening::KeepsUp(repair), Happening::KeepsUp(other)) => repair.gap == other.gap,
-            (CaughtUp(repair), CaughtUp(other)) => repair.is_like(other),
+            (CaughtUp(repair), CaughtUp(other)) => {
+                (repair.rejections, repair.gap) == (other.rejections, other.gap)
+            }
             _ => false,
         }
+    }
+
+    /// Returns whether the claims of its row hold for some nodes after a step. A row that only
+    /// repeats an event has none.
+    pub(super) fn holds_after(&self, step: &Step, nodes: &[NodeId]) -> bool {
+        let (sentence, leader) = match *self {
+            Happening::CaughtUp(_) => (keys::ROW_CATCHES_UP, NONE),
+            Happening::KeepsUp(_) => (keys::ROW_KEEPS_UP, NONE),
+            Happening::PreVoteEnded { leader, .. } => (keys::ROW_PRE_VOTE_ENDS, leader),
+            Happening::FallsBehind { leader, .. } => (keys::ROW_FALLS_BEHIND, leader),
+            _ => return true,
+        };
+        let args = typed_args![nodes = nodes.to_vec(), leader];
+        ClaimChecker { step: &StepContext::for_logs(step.lab), args }.all_claims_hold(sentence)
     }
 
     /// Returns the node that a shared row lists for this happening.
@@ -271,7 +293,7 @@ impl Happening {
             | Happening::ElectionFailed(node)
             | Happening::PreVoteFailed(node)
             | Happening::PreVoteEnded { node, .. }
-            | Happening::FallsBehind(node, _)
+            | Happening::FallsBehind { node, .. }
             | Happening::Unsynced(node, _)
             | Happening::Discard(node, _) => Some(node),
             _ => self.repair().map(|repair| repair.follower),
@@ -298,14 +320,6 @@ impl Happening {
         }
     }
 
-    pub(super) fn discard(&self) -> Option<&Discard> {
-        match self {
-            Happening::Discard(_, discard) => Some(discard),
-            Happening::CaughtUp(repair) => repair.final_discard(),
-            _ => None,
-        }
-    }
-
     /// Returns whether it cuts a link, or else restores one. Anything else has `None`.
     pub(super) fn cuts_link(&self) -> Option<bool> {
         self.link().map(|(_, is_cut)| is_cut)
@@ -324,7 +338,7 @@ impl Happening {
     }
 
     /// Returns whether it is an action other than a request.
-    pub(super) fn is_fault_or_repair(&self) -> bool {
+    fn is_fault_or_repair(&self) -> bool {
         use Happening::{Action, Crash, Delivery, Heal, Load, MessageDrop, OnNode, Partition};
         matches!(
             self,

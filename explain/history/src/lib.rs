@@ -20,6 +20,7 @@ mod repairs;
 mod replay;
 mod rows;
 mod transfers;
+mod versions;
 mod view;
 mod violations;
 
@@ -32,10 +33,11 @@ pub use view::View;
 use happening::{Happening, Note};
 use imbl::Vector;
 use measurements::Measurements;
-use periods::{Outage, Versions, version_at};
+use periods::Outage;
 use replay::Step;
 use std::cmp::Ordering;
 use std::sync::Arc;
+use versions::Versions;
 use violations::Violation;
 
 /// The most happenings in one row, which bounds the cost of wording it.
@@ -51,7 +53,7 @@ pub struct History {
     /// The places in `notes` of the members of each row.
     rows: Vector<Vec<usize>>,
     /// The counts after each step that has changed them.
-    counts: Vector<(usize, Counts)>,
+    counts: Versions<Counts>,
     /// The positions of the actions that found the cluster at rest.
     experiments: Vector<usize>,
     /// The steps with a violation or a lost committed write, unless it repeats an earlier one.
@@ -59,7 +61,7 @@ pub struct History {
     /// The first violation of each invariant. Only that one has a row.
     violations: Vec<Arc<Violation>>,
     /// The outage of the steady writes after each step that can have changed it.
-    outages: Arc<Versions<Option<Outage>>>,
+    outages: Versions<Option<Outage>>,
     pub measurements: Measurements,
 }
 
@@ -74,11 +76,11 @@ impl History {
     }
 
     pub fn counts_at(&self, position: usize) -> Counts {
-        latest_until(&self.counts, position).copied().unwrap_or_default()
+        self.counts.at(position).copied().unwrap_or_default()
     }
 
     fn outage_at(&self, position: usize) -> Option<&Outage> {
-        version_at(&self.outages, position)?.as_ref()
+        self.outages.at(position)?.as_ref()
     }
 
     /// Returns the number of rows that start at or before `position`.
@@ -109,8 +111,9 @@ impl History {
         let (position, at_ms) = (step.position, step.lab.now_ms());
         let notes = happenings.into_iter().map(|happening| Note { position, at_ms, happening });
         let notes = Vec::from_iter(notes);
-        let repeats_rows =
-            |first_row: &usize| (*first_row..).zip(&notes).all(|(row, it)| self.can_join(row, it));
+        let repeats_rows = |first_row: &usize| {
+            (*first_row..).zip(&notes).all(|(row, it)| self.can_join(step, row, it))
+        };
         let first_repeated = self.rows.len().checked_sub(notes.len()).filter(repeats_rows);
         for (offset, note) in notes.into_iter().enumerate() {
             if let Happening::Violation(invariant) = note.happening {
@@ -122,7 +125,7 @@ impl History {
             }
             let row = match first_repeated {
                 Some(first) => Some(first + offset),
-                None => self.rows.len().checked_sub(1).filter(|it| self.can_join(*it, &note)),
+                None => self.rows.len().checked_sub(1).filter(|it| self.can_join(step, *it, &note)),
             };
             match row {
                 Some(row) => self.rows[row].push(self.notes.len()),
@@ -132,29 +135,25 @@ impl History {
         }
     }
 
-    fn can_join(&self, row: usize, note: &Note) -> bool {
-        let (members, happening) = (&self.rows[row], &note.happening);
-        let first = &self.notes[members[0]];
-        if happening.is_fault_or_repair() && note.at_ms != first.at_ms {
+    /// A row has one step, its last, so its claims must still hold there for the earlier members.
+    fn can_join(&self, step: &Step, row: usize, note: &Note) -> bool {
+        let members = Vec::from_iter(self.rows[row].iter().map(|at| &self.notes[*at]));
+        let (happening, last) = (&note.happening, members[members.len() - 1]);
+        // What the cluster does between two actions can decide their fates.
+        if happening.is_action() && note.position > last.position + 1 {
             return false;
         }
-        let is_listed =
-            |id| members.iter().any(|at| self.notes[*at].happening.operation() == Some(id));
+        let is_listed = |id| members.iter().any(|it| it.happening.operation() == Some(id));
         members.len() < MAX_MEMBERS
-            && first.happening.is_like(happening)
+            && members[0].happening.is_like(happening)
             && !happening.operation().is_some_and(is_listed)
+            && happening.holds_after(step, &rows::nodes_of(&members))
     }
 }
 
 fn last_until(positions: &Vector<usize>, end: usize) -> Option<usize> {
     let count = count_while(positions, |position| *position <= end);
     Some(positions[count.checked_sub(1)?])
-}
-
-/// Returns the last of some values, each with its position, that is not after `end`.
-fn latest_until<T: Clone>(values: &Vector<(usize, T)>, end: usize) -> Option<&T> {
-    let count = count_while(values, |(position, _)| *position <= end);
-    Some(&values[count.checked_sub(1)?].1)
 }
 
 /// Returns the number of items that satisfy `test`. They must come before all others.

@@ -49,9 +49,8 @@ pub struct Measurements {
     pub slices: Slices,
     /// The time of the last step.
     end_ms: u64,
-    /// The time at which each term has got its first candidate.
+    /// The times at which a node has started an election.
     elections: Vec<u64>,
-    last_contested_term: Term,
     /// The settings that wait for a new leader.
     postponed: Vec<Input>,
     /// The place of each request in `writes`.
@@ -64,13 +63,7 @@ impl Measurements {
         Some((self.writes.front()?.sent_ms, self.end_ms))
     }
 
-    pub(super) fn put_into_period(&mut self, request: RequestId, period: usize) {
-        if let Some(write) = self.write_mut(request) {
-            write.period = Some(period);
-        }
-    }
-
-    fn write_mut(&mut self, request: RequestId) -> Option<&mut Write> {
+    pub(super) fn write_mut(&mut self, request: RequestId) -> Option<&mut Write> {
         self.writes.get_mut(*self.places.get(&request)?)
     }
 
@@ -122,13 +115,9 @@ impl Measurements {
             Event::Client(ref event) if event.is_failure() => {
                 self.end_write(event.request(), |_| Response::Failure)
             }
-            Event::Node(NodeEvent::RoleChanged { term, to, .. }) => {
-                let campaigns = matches!(to, StateType::Candidate | StateType::Leader);
-                if campaigns && term > self.last_contested_term {
-                    self.last_contested_term = term;
-                    if !self.writes.is_empty() {
-                        self.elections.push(now_ms);
-                    }
+            Event::Node(NodeEvent::RoleChanged { to, .. }) => {
+                if to == StateType::Candidate && !self.writes.is_empty() {
+                    self.elections.push(now_ms);
                 }
                 if to == StateType::Leader {
                     self.faults.extend(self.postponed.drain(..).map(|it| (now_ms, it)));

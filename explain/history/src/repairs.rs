@@ -10,7 +10,6 @@ use cluster::input::MessageId;
 use cluster::view::{EntryView, HostStage, MessageView};
 use litemap::LiteMap;
 use raft_core::{EntryId, Index, MessageType, NodeId, StateType, Term};
-use status::Status;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Entries that a follower has discarded at once.
@@ -42,8 +41,8 @@ pub(super) struct CatchUp {
     pub prompted_leader: Option<NodeId>,
     /// The writes that the follower has lost in its last crash.
     pub unsynced: Vec<OperationId>,
-    /// Its latest discard, and whether that has had a row of its own.
-    pub discard: Option<(Discard, bool)>,
+    /// Its latest discard.
+    pub discard: Option<Discard>,
     prompt: Prompt,
 }
 
@@ -62,18 +61,6 @@ enum Prompt {
     None,
     Queued,
     Sent(MessageId),
-}
-
-impl CatchUp {
-    /// Returns the discard of the step in which the follower has caught up.
-    pub(super) fn final_discard(&self) -> Option<&Discard> {
-        self.discard.as_ref().filter(|(_, has_row)| !has_row).map(|(discard, _)| discard)
-    }
-
-    pub(super) fn is_like(&self, other: &CatchUp) -> bool {
-        (self.rejections, self.gap, self.final_discard())
-            == (other.rejections, other.gap, other.final_discard())
-    }
 }
 
 /// The repairs in progress.
@@ -102,9 +89,7 @@ impl Repairs {
             self.follow_messages(step, event);
             self.follow_faults(step, event);
         }
-        if step.events.iter().any(|event| self.can_end_repair(event)) {
-            self.end_repairs(step, happenings);
-        }
+        self.end_repairs(step, happenings);
     }
 
     fn follow_messages(&mut self, step: &Step, event: &Event) {
@@ -237,57 +222,25 @@ impl Repairs {
                 Some(Happening::Unsynced(removal.node, lost))
             }
             _ => {
-                let earlier =
-                    self.of(removal.node).discard.replace((Discard { indexes, writes }, false));
-                let (untold, _) = earlier.filter(|(_, has_row)| !has_row)?;
-                Some(Happening::Discard(removal.node, untold))
+                let discard = Discard { indexes, writes };
+                self.of(removal.node).discard = Some(discard.clone());
+                Some(Happening::Discard(removal.node, discard))
             }
         }
     }
 
-    /// Returns whether an event changes a log that is being repaired, or the leader.
-    fn can_end_repair(&self, event: &Event) -> bool {
-        match *event {
-            Event::Log(
-                LogEvent::Appended { node, .. }
-                | LogEvent::Truncated { node, .. }
-                | LogEvent::SnapshotInstalled { node, .. },
-            )
-            | Event::Machine(MachineEvent::Restarted { node, .. }) => self.open.contains_key(&node),
-            Event::Node(NodeEvent::StageDone { node, .. }) if applies_snapshot(event, node) => {
-                self.open.contains_key(&node)
-            }
-            Event::Node(NodeEvent::RoleChanged { to: StateType::Leader, .. }) => {
-                !self.open.is_empty()
-            }
-            _ => false,
-        }
-    }
-
+    /// A follower that has only rejected appends can have every committed entry too, so a repair
+    /// ends only in a step in which the follower gains some.
     fn end_repairs(&mut self, step: &Step, happenings: &mut Vec<Happening>) {
-        let status = Status::of(step.lab);
-        let leader = status.latest_leader();
         // Under steady writes, the newest entries are always in flight.
-        let has_load = status::has_load(step.lab);
-        let is_level = if has_load { status::keeps_up } else { status::has_caught_up };
-        let has_ended = |id: NodeId| {
-            let pair = status.node(id).zip(leader);
-            pair.is_some_and(|(node, leader)| id != leader.id && is_level(node, leader))
-        };
-        if !has_load {
-            let ended = self.open.extract_if(.., |id, _| has_ended(*id));
-            happenings.extend(ended.map(|(_, repair)| Happening::CaughtUp(Box::new(repair))));
-        }
-        for (node, repair) in &mut self.open {
-            if let Some((discard, has_row @ false)) = &mut repair.discard {
-                *has_row = true;
-                happenings.push(Happening::Discard(*node, discard.clone()));
+        let end = if status::has_load(step.lab) { Happening::KeepsUp } else { Happening::CaughtUp };
+        for node in step.events.iter().filter_map(gains_entries) {
+            let end = self.open.get(&node).map(|repair| end(Box::new(repair.clone())));
+            if let Some(end) = end.filter(|it| it.holds_after(step, &[node])) {
+                self.open.remove(&node);
+                happenings.push(end);
             }
         }
-        // A follower that has only rejected appends can have every committed entry too.
-        let gains = |id| step.events.iter().any(|event| adds_entries(event, id));
-        let ended = self.open.extract_if(.., |id, _| gains(*id) && has_ended(*id));
-        happenings.extend(ended.map(|(_, repair)| Happening::KeepsUp(Box::new(repair))));
     }
 
     fn of(&mut self, follower: NodeId) -> &mut CatchUp {
@@ -295,17 +248,21 @@ impl Repairs {
     }
 }
 
-/// In etcd's server, the state machine gets a snapshot after `Storage` does.
-fn applies_snapshot(event: &Event, id: NodeId) -> bool {
-    matches!(event, Event::Node(NodeEvent::StageDone { node, stage: HostStage::Apply, work })
-        if *node == id && work.snapshot.is_some())
-}
-
-fn adds_entries(event: &Event, id: NodeId) -> bool {
-    applies_snapshot(event, id)
-        || matches!(*event,
-        Event::Log(LogEvent::Appended { node, .. } | LogEvent::SnapshotInstalled { node, .. })
-            if node == id)
+/// Returns the node whose log or disk an event gives entries to. In etcd's server, the state machine
+/// gets a snapshot after `Storage` does.
+fn gains_entries(event: &Event) -> Option<NodeId> {
+    match *event {
+        Event::Log(LogEvent::Appended { node, .. } | LogEvent::SnapshotInstalled { node, .. }) => {
+            Some(node)
+        }
+        Event::Node(NodeEvent::StageDone { node, stage: HostStage::WalSync, ref work }) => {
+            work.entries.map(|_| node)
+        }
+        Event::Node(NodeEvent::StageDone { node, stage: HostStage::Apply, ref work }) => {
+            work.snapshot.map(|_| node)
+        }
+        _ => None,
+    }
 }
 
 /// The entries that an event has removed from a log.

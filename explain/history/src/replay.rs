@@ -156,7 +156,9 @@ impl Recorder {
         self.transfers.read(step, &mut happenings);
         self.history.measurements.read(step, &happenings);
         self.periods.read(step, &mut self.history, &mut happenings);
-        happenings.retain(|it| !it.is_routine(&self.history));
+        happenings.retain(|it| {
+            !it.is_routine(&self.history) && it.holds_after(step, it.node().as_slice())
+        });
         if step.is_action {
             self.alarms.clear();
         }

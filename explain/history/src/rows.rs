@@ -5,12 +5,12 @@ use super::drops::DropCause;
 use super::elections::StepDown;
 use super::happening::{Happening, Note, ReadEnd};
 use super::operation::{Effect, Fate, Loss, OperationId, Revocation};
-use super::periods::{PeriodText, Wait};
-use super::repairs::{CatchUp, Discard, Gap};
+use super::periods::{PeriodText, SlowPart};
+use super::repairs::{Discard, Gap};
 use super::transfers::TransferEnd;
 use cluster::event::{Event, RetryReason};
 use i18n::keys::{self, Key};
-use i18n::rich_text::RichText;
+use i18n::rich_text::{self, RichText};
 use narration::format;
 use raft_core::{NodeId, Term};
 use sentences::arg::Arg;
@@ -123,7 +123,7 @@ impl View<'_> {
         let Draft { kind, sentence, mut args } = self.draft(first, members);
         let (count, nodes, values) = (members.len(), nodes_of(members), self.names(&ids));
         args.extend_from_slice(typed_args![count, nodes, values]);
-        let text = self.speaker.say_plainly(sentence, &args)?;
+        let text = rich_text::plain(&self.speaker.recall(sentence, &args));
         let is_past = position <= self.position;
         let reason = if is_past { self.join(self.row_reasons(members, &ids)) } else { None };
         let target = match first {
@@ -155,7 +155,7 @@ impl View<'_> {
             }
             Happening::Load(None) => draft(Action, keys::ROW_LOAD_OFF, &[]),
             Happening::BadPeriod(_) => unreachable!("a period has its own words"),
-            Happening::FallsBehind(..) => draft(Other, keys::ROW_FALLS_BEHIND, &[]),
+            Happening::FallsBehind { .. } => draft(Other, keys::ROW_FALLS_BEHIND, &[]),
             Happening::SnapshotAgain { leader, node, .. } => {
                 draft(Other, keys::ROW_SNAPSHOT_AGAIN, typed_args![leader, node])
             }
@@ -201,7 +201,7 @@ impl View<'_> {
             Happening::Discard(_, ref discard) => {
                 draft(Other, keys::ROW_DISCARDS, typed_args![values = self.discarded(discard)])
             }
-            Happening::CaughtUp(ref repair) => self.caught_up(repair),
+            Happening::CaughtUp(ref repair) => caught_up(repair.rejections),
             Happening::ReadEnded { node, ref end, .. } => read(node, end),
             Happening::TransferEnded(node, end) => transfer(node, end),
             Happening::Violation(name) => {
@@ -221,18 +221,6 @@ impl View<'_> {
         draft(kind, keys::ROW_EVENT, typed_args![text = without_full_stop(&text)])
     }
 
-    fn caught_up(&self, repair: &CatchUp) -> Draft {
-        let (discard, rejections) = (repair.final_discard(), repair.rejections);
-        let sentence = match (discard, rejections) {
-            (None, 0) => keys::ROW_CATCHES_UP,
-            (None, _) => keys::ROW_CATCHES_UP_AFTER,
-            (Some(_), 0) => keys::ROW_REPAIRED,
-            (Some(_), _) => keys::ROW_REPAIRED_AFTER,
-        };
-        let values = discard.map_or(Arg::Set(Vec::new()), |it| self.discarded(it));
-        draft(RowKind::Other, sentence, typed_args![values, rejections])
-    }
-
     /// Names the writes that a follower has discarded, or its entries if there is no write.
     pub(super) fn discarded(&self, discard: &Discard) -> Arg {
         if discard.writes.is_empty() {
@@ -245,10 +233,8 @@ impl View<'_> {
     /// `ids` are the operations of the row's `members`.
     fn row_reasons(&self, members: &[&Note], ids: &[OperationId]) -> Vec<RichText> {
         let (speaker, first) = (&self.speaker, members[0]);
-        if let Some(discard) = first.happening.discard() {
-            return self.discarded_copy(discard);
-        }
         let reason = match first.happening {
+            Happening::Discard(_, ref discard) => return self.discarded_copy(discard),
             Happening::Verdict { .. } if !members.iter().all(|it| self.still_holds(it)) => None,
             Happening::Verdict { fate: Fate::Committed { .. }, overturns: true, .. } => {
                 speaker.say(keys::FATE_UNSAFE, &[])
@@ -259,10 +245,10 @@ impl View<'_> {
                 self.committed_copy(self.history.operation(id), entries[0])
             }
             Happening::Verdict { .. } => return self.reasons(ids),
-            Happening::FallsBehind(_, Wait::Repair(_) | Wait::Unclear) => None,
-            Happening::FallsBehind(_, wait) => {
-                Wait::sentence(speaker, &[wait], keys::CAUSE_REPLICATION_WAITS)
-            }
+            Happening::FallsBehind { ref parts, .. } => match parts[..] {
+                [] | [SlowPart::Repair(_)] => None,
+                _ => Some(SlowPart::sentence(speaker, parts, keys::CAUSE_REPLICATION_WAITS, 1)),
+            },
             Happening::SnapshotAgain { leader, node, has_arrived } => {
                 let sentence = if has_arrived {
                     keys::CAUSE_COMPACTED_MEANWHILE
@@ -354,6 +340,11 @@ fn verdict(fate: &Fate, overturns: bool) -> Draft {
 fn links(first: &Happening) -> Draft {
     let is_cut = first.cuts_link() == Some(true);
     draft(RowKind::Action, if is_cut { keys::ROW_CUT_LINKS } else { keys::ROW_RESTORE_LINKS }, &[])
+}
+
+fn caught_up(rejections: usize) -> Draft {
+    let sentence = if rejections == 0 { keys::ROW_CATCHES_UP } else { keys::ROW_CATCHES_UP_AFTER };
+    draft(RowKind::Other, sentence, typed_args![rejections])
 }
 
 fn keeps_up(members: &[&Note]) -> Draft {

@@ -57,8 +57,15 @@ pub enum Claim {
     LeadsQuorum(NodeArg),
     /// Some leader does.
     SomeNodeLeadsQuorum,
-    /// The node's log ends with the last entry of the latest leader.
+    /// The node has persisted the whole log of the latest leader.
     HasCaughtUp(NodeArg),
+    /// The node has persisted every entry that the latest leader has committed.
+    KeepsUp(NodeArg),
+    /// The node knows the other one as its leader.
+    Follows {
+        node: NodeArg,
+        leader: NodeArg,
+    },
     /// The node has applied the entry at this index. In the etcd view, its `applied` says so.
     HasApplied(NodeArg, Fact<kind::Index>),
     /// The view may call the entry at this index committed, given that a quorum has persisted it.

@@ -27,9 +27,12 @@ impl<'a> Speaker<'a> {
     }
 
     pub fn say(&self, sentence: Key, args: &Args) -> Option<RichText> {
-        if !(ClaimChecker { step: &self.step, args }).all_claims_hold(sentence) {
-            return None;
-        }
+        let holds = ClaimChecker { step: &self.step, args }.all_claims_hold(sentence);
+        holds.then(|| self.recall(sentence, args))
+    }
+
+    /// Words a sentence about another step, at which its claims have been checked.
+    pub fn recall(&self, sentence: Key, args: &Args) -> RichText {
         let mut text = self.style.render(self.locale, sentence, args);
         text.retain(|segment| !matches!(segment, Segment::Plain(words) if words.is_empty()));
         // A set can start with a phrase, such as "a local read of x".
@@ -39,7 +42,7 @@ impl<'a> Speaker<'a> {
         {
             initial.make_ascii_uppercase();
         }
-        Some(text)
+        text
     }
 
     /// Like [`say`](Self::say), without styles.

@@ -1,5 +1,5 @@
 //! The one definition of each basic fact about a cluster: which node works, who can reach whom, who
-//! has a quorum, who has caught up, when the cluster is at rest, and which case a backoff is.
+//! has a quorum, who has caught up, what a node waits for, when the cluster is at rest, and which case a backoff is.
 //! Those that need only nodes and links come from `cluster::facts`.
 //!
 //! Oracles must not use it.
@@ -7,10 +7,12 @@
 #![forbid(unsafe_code)]
 
 mod backoff;
+mod catching_up;
 mod election;
 pub mod exchange;
 mod quorum;
 mod rest;
+pub mod wait;
 
 pub use backoff::BackoffCase;
 pub use cluster::facts::*;

@@ -9,5 +9,5 @@ mod links;
 mod nodes;
 
 pub use links::Links;
-pub use nodes::{has_acknowledged, has_caught_up, is_in_sync, is_level, is_member};
-pub use nodes::{is_responsive, keeps_up, leader, works};
+pub use nodes::{ends_like_leader, has_acknowledged, is_in_sync, is_level, is_member};
+pub use nodes::{is_responsive, leader, works};

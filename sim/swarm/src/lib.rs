@@ -145,7 +145,12 @@ impl RandomRun {
     ///
     /// Panics if the simulator lets a message cross a cut link, or loses one on a link that is up.
     pub fn step(&mut self) -> Vec<Event> {
-        let input = self.next_input();
+        self.step_adjusted(|input| input)
+    }
+
+    /// Works like [`step`](Self::step), and lets `adjust` change the random input.
+    pub fn step_adjusted(&mut self, adjust: impl FnOnce(Input) -> Input) -> Vec<Event> {
+        let input = adjust(self.next_input());
         self.inputs.push(input.clone());
         let events = self.lab.apply(&input);
         self.arrivals.check(expect_cluster(&self.lab), &events);

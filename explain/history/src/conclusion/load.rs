@@ -4,12 +4,12 @@
 use super::Conclusion;
 use super::budget::{self, Rank, Sentence};
 use crate::measurements::{Response, Write};
-use crate::periods::{Cause, Outage, SLOW_MS, Trigger, Trouble, Wait};
+use crate::periods::{Cause, Outage, SLOW_MS, SlowPart};
 use crate::{View, count_while};
 use cluster::view::NodeView;
 use i18n::keys;
 use i18n::rich_text::RichText;
-use raft_core::{NONE, StateType};
+use raft_core::NONE;
 use sentences::typed_args;
 
 impl View<'_> {
@@ -36,17 +36,10 @@ impl View<'_> {
         let say = |key, node| speaker.say(key, typed_args![node, peer = client.id, count = rate]);
         // Without a leader, the client tries another node with almost every write.
         let retrying = say(keys::CONCLUSION_LOAD_CLIENT, NONE);
-        let own_leader = step.node(client.lead).filter(|it| it.role == StateType::Leader);
-        let leader = own_leader.or(status::leader(&step.nodes));
-        if let Some(leader) = leader
-            && let Some(fault) = Trigger::of_fault(step, leader)
-        {
-            return vec![fault.sentence(speaker, leader.id), retrying];
-        }
-        let Some(leader) = leader else {
-            let mut sentences = self.without_leader(self.history.outage_at(self.position));
-            sentences.push(retrying);
-            return sentences;
+        let outage = self.history.outage_at(self.position);
+        let is_blocked = outage.is_some_and(|it| it.is_blocked);
+        let Some(leader) = step.latest_leader().filter(|_| !is_blocked) else {
+            return [self.without_commits(outage), vec![retrying]].concat();
         };
         let route = if leader.id == client.id {
             keys::CONCLUSION_LOAD_CLIENT_TO_LEADER
@@ -57,12 +50,12 @@ impl View<'_> {
         if !status::works(client) || !step.can_respond(client, leader) {
             return vec![say(keys::CONCLUSION_LOAD_CLIENT_STRANDED, leader.id), route];
         }
-        let transfer = [Wait::Transfer(leader.lead_transferee)];
-        let waits = match leader.lead_transferee {
-            NONE => self.ongoing_waits(client, rate),
-            _ => Some(&transfer[..]),
+        let transfer = Cause::Transfer(leader.lead_transferee);
+        let cause = match leader.lead_transferee {
+            NONE => self.ongoing_slowness(rate),
+            _ => Some(&transfer),
         };
-        let Some(waits) = waits else {
+        let Some(cause) = cause else {
             let state = if self.has_recent_success(leader, rate) {
                 keys::CONCLUSION_LOAD_COMMITS
             } else {
@@ -70,50 +63,51 @@ impl View<'_> {
             };
             return vec![say(state, leader.id), route];
         };
-        let lacks_group_commit = |wait: &Wait| {
-            let node = wait.append_thread();
-            node.zip(step.lab.cluster()).is_some_and(|(node, it)| !it.has_group_commit(node))
+        let lacks_group_commit = |part: &SlowPart| {
+            matches!((*part, step.lab.cluster()), (SlowPart::AppendThread(node), Some(cluster))
+                if !cluster.has_group_commit(node))
         };
-        let reason = if waits.iter().any(lacks_group_commit) {
-            say(keys::CONCLUSION_LOAD_UNBATCHED, NONE)
-        } else {
-            say(keys::CONCLUSION_LOAD_RATE, NONE)
+        let reason = match cause {
+            Cause::Slow(it) if it.parts.iter().any(lacks_group_commit) => {
+                keys::CONCLUSION_LOAD_UNBATCHED
+            }
+            _ => keys::CONCLUSION_LOAD_RATE,
         };
-        vec![Wait::sentence(speaker, waits, keys::PERIOD_WRITES_WAIT), reason]
+        [self.sentences_of(cause), vec![say(reason, NONE)]].concat()
     }
 
-    fn without_leader(&self, outage: Option<&Outage>) -> Vec<Option<RichText>> {
-        let (speaker, step) = (&self.speaker, &self.speaker.step);
-        if !step.nodes.iter().any(|it| step.has_working_quorum(it)) {
-            return vec![speaker.say(keys::CONCLUSION_LOAD_NO_QUORUM, &[])];
-        }
-        let waiting = speaker.say(keys::CONCLUSION_LOAD_NO_LEADER, &[]);
-        let cause = outage.and_then(|outage| match outage.trigger {
-            _ if outage.has_hasty_elections() => speaker.say(keys::PERIOD_HASTY_ELECTIONS, &[]),
-            Trigger::Crash
-            | Trigger::Timeout(_)
-            | Trigger::Return(_)
-            | Trigger::Transfer(_)
-            | Trigger::SteppedDown => outage.trigger.sentence(speaker, outage.leader),
-            // The others describe a leader, which there no longer is.
-            _ => None,
-        });
-        vec![cause, waiting]
+    fn sentences_of(&self, cause: &Cause) -> Vec<Option<RichText>> {
+        cause.sentences(&self.speaker, keys::PERIOD_WRITES_WAIT, 0).into_iter().map(Some).collect()
+    }
+
+    fn without_commits(&self, outage: Option<&Outage>) -> Vec<Option<RichText>> {
+        let mut sentences = match outage {
+            Some(outage) if outage.is_blocked => return self.sentences_of(&outage.cause),
+            Some(outage) if outage.election.is_hasty() => {
+                vec![self.speaker.say(keys::PERIOD_HASTY_ELECTIONS, &[])]
+            }
+            Some(Outage {
+                cause:
+                    cause @ (Cause::Crash(_)
+                    | Cause::Timeout { .. }
+                    | Cause::Return { .. }
+                    | Cause::Transfer(_)
+                    | Cause::SteppedDown(_)),
+                ..
+            }) => self.sentences_of(cause).into_iter().take(1).collect(),
+            // The others describe a state that has passed.
+            _ => Vec::new(),
+        };
+        sentences.push(self.speaker.say(keys::CONCLUSION_LOAD_NO_LEADER, &[]));
+        sentences
     }
 
     /// Returns the cause of the bad period that lasts, unless the present state would show it.
-    fn ongoing_waits(&self, client: &NodeView, rate: u64) -> Option<&[Wait]> {
+    fn ongoing_slowness(&self, rate: u64) -> Option<&Cause> {
         let periods = self.history.measurements.periods.until(self.position);
         let latest = periods.max_by_key(|it| it.sent.1)?;
-        let Cause::Waits(waits) = &latest.cause else {
-            return None;
-        };
-        let has_passed = match waits[0] {
-            Wait::Transfer(_) => true,
-            Wait::Client(node, trouble) => (node, trouble) != (client.id, Trouble::Behind),
-            _ => false,
-        };
-        (!has_passed && latest.sent.1 >= self.recent_ms(rate)).then_some(waits)
+        let is_slowness = matches!(latest.cause, Cause::Slow(_) | Cause::Unclear);
+        (is_slowness && latest.sent.1 >= self.recent_ms(rate)).then_some(&latest.cause)
     }
 
     fn has_recent_success(&self, leader: &NodeView, rate: u64) -> bool {

@@ -51,12 +51,7 @@ impl Writer<'_> {
     /// Tells the repair with the most to say, for all followers whose repair was the same.
     pub(super) fn tell_repairs(&mut self) {
         let step = &self.view.speaker.step;
-        let is_level = |id: NodeId| {
-            let pair = step.node(id).zip(step.latest_leader());
-            pair.is_some_and(|(node, leader)| {
-                id != leader.id && status::has_caught_up(node, leader)
-            })
-        };
+        let is_level = |id: NodeId| step.node(id).is_some_and(|it| step.has_caught_up(it));
         let repairs = self.notes.iter().filter_map(|note| match &note.happening {
             Happening::CaughtUp(repair) if is_level(repair.follower) => Some((*note, &**repair)),
             _ => None,
@@ -65,8 +60,7 @@ impl Writer<'_> {
         let Some((note, told)) = repairs.clone().max_by_key(|(_, it)| weight(it)) else {
             return;
         };
-        let discard = |repair: &CatchUp| repair.discard.clone().map(|(discard, _)| discard);
-        let alike = repairs.filter(|(_, it)| discard(it) == discard(told));
+        let alike = repairs.filter(|(_, it)| it.discard == told.discard);
         let nodes = nodes_of(&Vec::from_iter(alike.map(|(note, _)| note)));
         let rank = self.rank_at(note.position);
         if !self.tell_discard(rank, told, &nodes) && !self.tell_recovery(rank, told) {
@@ -75,7 +69,7 @@ impl Writer<'_> {
     }
 
     fn tell_discard(&mut self, rank: Rank, repair: &CatchUp, nodes: &[NodeId]) -> bool {
-        let Some((discard, _)) = &repair.discard else {
+        let Some(discard) = &repair.discard else {
             return false;
         };
         let ids = discard.ids();

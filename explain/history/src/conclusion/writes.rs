@@ -4,7 +4,6 @@ use super::{Rank, Writer};
 use crate::drops::DropCause;
 use crate::happening::Happening;
 use crate::operation::{Effect, Fate, Loss, OperationId, Revocation, Whereabouts};
-use crate::repairs::Discard;
 use i18n::keys::{self, Key};
 use i18n::rich_text::RichText;
 use raft_core::{EntryId, NodeId};
@@ -28,7 +27,9 @@ impl Writer<'_> {
         let mut ids = BTreeSet::new();
         for note in self.notes {
             ids.extend(note.happening.operation());
-            ids.extend(note.happening.discard().into_iter().flat_map(Discard::ids));
+            if let Happening::Discard(_, discard) = &note.happening {
+                ids.extend(discard.ids());
+            }
         }
         let is_users = |id: &OperationId| {
             !self.view.preparations.contains(&self.view.history.operation(*id).position)

@@ -7,7 +7,7 @@ use cluster::Cluster;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::view::{HostStage, MessageView};
 use narration::format::Depth;
-use raft_core::{Entry, Index, NodeId, Term};
+use raft_core::{Entry, Index, MessageType, NodeId, Term};
 use status::Status;
 use std::ops::RangeInclusive;
 
@@ -35,8 +35,15 @@ impl Judge<'_> {
         }
     }
 
+    /// Leaves out the committed entries of the latest leader, which can resend its whole log after
+    /// every heartbeat.
     pub(super) fn writes_in(&self, message: &MessageView) -> Vec<OperationId> {
-        message.text.message().entries.iter().filter_map(|it| self.fates.owners.of(it)).collect()
+        let (entries, frontier) = (&message.text.message().entries, self.fates.frontier);
+        let is_latest = message.kind == MessageType::MsgApp
+            && message.term == frontier.term
+            && status::guarantees_hold(self.step.lab);
+        let committed = entries.partition_point(|it| is_latest && it.index <= frontier.index);
+        entries[committed..].iter().filter_map(|it| self.fates.owners.of(it)).collect()
     }
 
     /// A write can still spread after it is doomed, so this follows every write.

@@ -82,7 +82,15 @@ impl Judge<'_> {
     pub(super) fn decide(&mut self) {
         // No event names a queued request that its node drops when it resumes.
         if let Input::Node(node, NodeInput::Resume) = *self.step.input {
-            self.suspect_all(Some(self.dropped_by(node)));
+            // A leader can also append it, and then find a later leader's entries in its inbox.
+            let truncates = |it: &Event| matches!(it, Event::Log(LogEvent::Truncated { .. }));
+            let loss = match self.dropped_by(node) {
+                Loss::Dropped(_, DropCause::Unknown) if self.step.events.iter().any(truncates) => {
+                    Loss::Overwritten
+                }
+                dropped => dropped,
+            };
+            self.suspect_all(Some(loss));
         }
         self.suspects.extend(self.fates.strays.iter().map(|id| (*id, Some(Loss::Overwritten))));
         if self.suspects.is_empty() {

@@ -2,7 +2,7 @@
 
 use super::{Measurements, Response};
 use crate::Period;
-use crate::periods::SLOW_MS;
+use crate::periods::is_slow;
 use i18n::{Locale, args, keys};
 
 /// What the clients have seen of the writes that were sent in a period. The first three counts add
@@ -13,11 +13,11 @@ pub struct Figures {
     /// The writes that were rejected or have timed out. They can still be committed.
     pub failed: usize,
     pub waiting: usize,
-    /// The successes that were slow.
+    /// The writes that have succeeded late, or are overdue.
     pub slow: usize,
     /// The median time to a successful response. Of two middle values, it is the greater.
     pub median_ms: Option<u64>,
-    /// The terms in which a node has campaigned, whether or not one has won.
+    /// The elections that nodes have started, whether or not they have won.
     pub elections: usize,
 }
 
@@ -26,16 +26,25 @@ impl Measurements {
         let is_within = |at_ms: u64| (from_ms..=to_ms).contains(&at_ms);
         let (mut figures, mut times) = (Figures::default(), Vec::new());
         for write in self.writes.iter().filter(|it| is_within(it.sent_ms)) {
-            match write.response {
-                Response::Success { after_ms, .. } => times.push(after_ms),
-                Response::Failure => figures.failed += 1,
-                Response::Awaited => figures.waiting += 1,
-            }
+            let end_ms = match write.response {
+                Response::Success { after_ms, .. } => {
+                    times.push(after_ms);
+                    write.sent_ms + after_ms
+                }
+                Response::Awaited => {
+                    figures.waiting += 1;
+                    self.end_ms
+                }
+                Response::Failure => {
+                    figures.failed += 1;
+                    continue;
+                }
+            };
+            figures.slow += usize::from(is_slow(write.sent_ms, end_ms));
         }
         times.sort_unstable();
         Figures {
             succeeded: times.len(),
-            slow: times.iter().filter(|ms| **ms > SLOW_MS).count(),
             median_ms: times.get(times.len() / 2).copied(),
             elections: self.elections.iter().filter(|it| is_within(**it)).count(),
             ..figures
@@ -44,11 +53,11 @@ impl Measurements {
 }
 
 impl Figures {
-    /// Returns the percentage of the finished writes that were slow or have failed. It is rounded
-    /// up, so that one failure never reads as 0%.
+    /// Returns the percentage of the writes that are slow or have failed. It is rounded up,
+    /// so that one failure never reads as 0%.
     pub fn bad_percent(self) -> Option<usize> {
-        let finished = self.succeeded + self.failed;
-        (finished > 0).then(|| (100 * (self.slow + self.failed)).div_ceil(finished))
+        let sent = self.succeeded + self.failed + self.waiting;
+        (sent > 0).then(|| (100 * (self.slow + self.failed)).div_ceil(sent))
     }
 
     pub fn line(self, locale: Locale) -> String {

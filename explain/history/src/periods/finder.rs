@@ -1,30 +1,27 @@
 //! Samples what the open steady writes wait for, and puts each slow or failed one into a period.
 
+use super::faults::Link;
 use super::laggards::Laggards;
-use super::outages::Outages;
-use super::waits::{Attempt, Link, Moment, Wait};
-use super::{BadPeriod, Cause, MAX_GAP_MS, SLOW_MS};
+use super::moment::{Attempt, Moment};
+use super::outages::{Election, Outages};
+use super::{BadPeriod, BadPeriods, Cause, is_slow};
 use crate::History;
 use crate::happening::Happening;
+use crate::measurements::Write;
 use crate::operation::{Fate, OperationId};
 use crate::replay::Step;
 use cluster::event::{ClientEvent, Event, LossReason, NetworkEvent, UnknownReason};
-use cluster::input::RequestId;
 use litemap::LiteMap;
 use status::Status;
-use std::sync::Arc;
 
 /// The virtual time between two samples. A slow write has a dozen of them.
 const SAMPLE_MS: u64 = 40;
 
-/// A wait gets no blame unless a write has spent this long in it.
-const NOTABLE_MS: u64 = SLOW_MS / 4;
-
 #[derive(Clone, Default)]
 pub(crate) struct PeriodFinder {
-    open: LiteMap<RequestId, OpenWrite>,
-    /// For each period, how many of its writes blame each wait.
-    blames: Vec<Vec<(Wait, usize)>>,
+    /// The open writes that are not slow yet, oldest first. No others are sampled, so a backlog
+    /// costs nothing.
+    young: Vec<YoungWrite>,
     outages: Outages,
     laggards: Laggards,
     /// The time at which each link has last lost a message, without being cut.
@@ -33,44 +30,30 @@ pub(crate) struct PeriodFinder {
 }
 
 #[derive(Clone)]
-struct OpenWrite {
+struct YoungWrite {
     id: OperationId,
     attempt: Attempt,
-    shares: Vec<Share>,
+    /// Each cause that has held it up, and for how many milliseconds.
+    shares: Vec<(Cause, u64)>,
     /// Why it is certain to fail.
-    doom: Option<Wait>,
-    period: Option<usize>,
+    doom: Option<Cause>,
 }
 
-/// The time that a write has spent in one wait.
-#[derive(Clone, Copy)]
-struct Share {
-    wait: Wait,
-    ms: u64,
-    /// The part of `ms` in which no other wait was going to end first.
-    deciding_ms: u64,
-    is_blamed: bool,
-}
-
-impl OpenWrite {
-    fn add(&mut self, wait: Wait, ms: u64, is_deciding: bool) {
-        let at = self.shares.iter().position(|it| it.wait == wait).unwrap_or_else(|| {
-            self.shares.push(Share { wait, ms: 0, deciding_ms: 0, is_blamed: false });
-            self.shares.len() - 1
-        });
-        self.shares[at].ms += ms;
-        self.shares[at].deciding_ms += if is_deciding { ms } else { 0 };
+impl YoungWrite {
+    fn add(&mut self, cause: Cause, ms: u64) {
+        match self.shares.iter_mut().find(|(known, _)| *known == cause) {
+            Some((_, share)) => *share += ms,
+            None => self.shares.push((cause, ms)),
+        }
     }
 
-    /// Returns the longest wait of the kind that has taken most of the time.
-    fn main_wait(&self) -> Wait {
-        let of_kind = |wait: Wait| -> u64 {
-            self.shares.iter().filter(|it| it.wait.is_like(wait)).map(|it| it.deciding_ms).sum()
+    /// Of several causes, it returns one whose period goes on, or else the longest.
+    fn into_cause(self, periods: &BadPeriods) -> Cause {
+        let rank = |(cause, ms): &(Cause, u64)| {
+            (periods.continued_by(cause, self.attempt.sent_ms).is_some(), *ms)
         };
-        let notable = self.shares.iter().filter(|it| of_kind(it.wait) >= NOTABLE_MS);
-        let longest = notable.max_by_key(|it| (of_kind(it.wait), it.deciding_ms));
-        let doom = self.doom.filter(|it| *it != Wait::Unclear);
-        doom.or(longest.map(|it| it.wait)).unwrap_or(Wait::Unclear)
+        let main = self.shares.into_iter().max_by_key(rank).map(|(cause, _)| cause);
+        self.doom.or(main).unwrap_or(Cause::Unclear)
     }
 }
 
@@ -82,17 +65,21 @@ impl PeriodFinder {
         history: &mut History,
         happenings: &mut Vec<Happening>,
     ) {
-        if self.open.is_empty() && !status::has_load(step.lab) {
-            return self.outages.skip();
+        while self.young.first().is_some_and(|it| is_slow(it.attempt.sent_ms, step.lab.now_ms())) {
+            self.blame(0, step, history, happenings);
         }
-        if self.outages.read(step, happenings) {
+        if self.young.is_empty() && !status::has_load(step.lab) {
+            self.outages.skip();
+        } else if self.outages.read(step) {
             self.record_outage(step, history);
         }
-        if !step.is_quiet {
+        if !step.is_quiet && history.measurements.period().is_some() {
             self.follow_losses(step);
             self.follow_writes(step, history, happenings);
-            self.follow_dooms(step, history, happenings);
-            self.laggards.follow_snapshots(step, happenings);
+            self.follow_dooms(step, happenings);
+            if status::has_load(step.lab) {
+                self.laggards.follow_snapshots(step, happenings);
+            }
             for event in step.events {
                 if let Event::Client(event) = event {
                     self.follow_client(step, event, history, happenings);
@@ -103,15 +90,12 @@ impl PeriodFinder {
     }
 
     fn record_outage(&self, step: &Step, history: &mut History) {
-        Arc::make_mut(&mut history.outages).push((step.position, self.outages.ongoing().cloned()));
-        let Some(outage) = self.outages.all.last() else { return };
-        let wait = Wait::Outage(self.outages.all.len() - 1);
-        for (number, blames) in self.blames.iter().enumerate() {
-            if blames[0].0 == wait {
-                let periods = &mut history.measurements.periods;
-                periods
-                    .change(number, step.position, |it| it.cause = Cause::Outage(outage.clone()));
-            }
+        history.outages.push(step.position, self.outages.ongoing().cloned());
+        let periods = &mut history.measurements.periods;
+        if let Some(outage) = self.outages.recent(step.lab.now_ms())
+            && let Some(number) = periods.continued_by(&outage.cause, outage.election.start_ms)
+        {
+            periods.change(number, step.position, |it| it.election = outage.election);
         }
     }
 
@@ -134,24 +118,22 @@ impl PeriodFinder {
                 && request.is_steady_write()
             {
                 let attempt = Attempt { request, node, sent_ms: step.lab.now_ms(), entry: None };
-                let write = OpenWrite { id, attempt, shares: Vec::new(), doom: None, period: None };
-                self.open.insert(request, write);
+                self.young.push(YoungWrite { id, attempt, shares: Vec::new(), doom: None });
             }
         }
     }
 
     /// Notes why some writes can never commit. Later samples would only see the aftermath.
-    fn follow_dooms(&mut self, step: &Step, history: &History, happenings: &[Happening]) {
+    fn follow_dooms(&mut self, step: &Step, happenings: &[Happening]) {
         let mut moment = None;
         for happening in happenings {
             if let Happening::Verdict { id, fate: Fate::Never(loss), .. } = *happening
-                && let Some(write) =
-                    history.operation(id).request.and_then(|it| self.open.get_mut(&it))
+                && let Some(write) = self.young.iter_mut().find(|it| it.id == id)
             {
                 let moment = moment.get_or_insert_with(|| {
                     Moment::new(Status::of(step.lab), &self.outages, &self.losses)
                 });
-                write.doom = Some(moment.doom_of(write.attempt, Some(loss)));
+                write.doom = moment.doom_of(write.attempt, Some(loss));
             }
         }
     }
@@ -163,116 +145,76 @@ impl PeriodFinder {
         history: &mut History,
         happenings: &mut Vec<Happening>,
     ) {
-        let Some(write) = self.open.get_mut(&event.request()) else { return };
-        match *event {
-            ClientEvent::RequestSent { .. } => return,
-            ClientEvent::RequestRetried { node, .. } => return write.attempt.node = node,
-            ClientEvent::RequestUnknown { reason: UnknownReason::Crashed, .. } => {
-                let moment = Moment::new(Status::of(step.lab), &self.outages, &self.losses);
-                write.doom.get_or_insert(moment.doom_of(write.attempt, None));
-            }
-            _ => {}
+        let request = event.request();
+        if !event.is_failure() && !matches!(event, ClientEvent::RequestAnswered { .. }) {
+            return;
         }
-        let took_ms = step.lab.now_ms() - write.attempt.sent_ms;
-        if event.is_failure() || took_ms > SLOW_MS {
-            let number = self.blame(event.request(), step, history, happenings);
-            history.measurements.periods.change(number, step.position, |period| {
+        if let Some(place) = self.young.iter().position(|it| it.attempt.request == request) {
+            let write = &mut self.young[place];
+            if let ClientEvent::RequestUnknown { reason: UnknownReason::Crashed, .. } = event {
+                let moment = Moment::new(Status::of(step.lab), &self.outages, &self.losses);
+                write.doom = write.doom.take().or(moment.doom_of(write.attempt, None));
+            }
+            if event.is_failure() {
+                self.blame(place, step, history, happenings);
+            } else {
+                self.young.remove(place);
+            }
+        }
+        let measurements = &mut history.measurements;
+        if let Some(&mut Write { sent_ms, period: Some(number), .. }) =
+            measurements.write_mut(request)
+        {
+            measurements.periods.change(number, step.position, |period| {
                 period.waiting -= 1;
                 if event.is_failure() {
                     period.failed += 1;
                 } else {
                     period.slow += 1;
-                    period.slowest_ms = period.slowest_ms.max(took_ms);
+                    period.slowest_ms = period.slowest_ms.max(step.lab.now_ms() - sent_ms);
                 }
             });
         }
-        self.open.remove(&event.request());
     }
 
     /// The state after a step lasts until the next one, so it counts for every sample until then.
-    fn sample(&mut self, step: &Step, history: &mut History, happenings: &mut Vec<Happening>) {
-        let now_ms = step.lab.now_ms();
-        let first_ms = self.next_sample_ms.max(now_ms.next_multiple_of(SAMPLE_MS));
-        if self.open.is_empty() {
+    fn sample(&mut self, step: &Step, history: &History, happenings: &mut Vec<Happening>) {
+        let first_ms = self.next_sample_ms.max(step.lab.now_ms().next_multiple_of(SAMPLE_MS));
+        if self.young.is_empty() {
             return;
         }
         let Some(until_ms) = step.lab.peek().filter(|it| *it > first_ms) else { return };
         self.next_sample_ms = until_ms.next_multiple_of(SAMPLE_MS);
-        let ms = self.next_sample_ms - first_ms;
 
         let moment = Moment::new(Status::of(step.lab), &self.outages, &self.losses);
         self.laggards.read(&moment, happenings);
-        let mut overdue = Vec::new();
-        for (request, write) in self.open.iter_mut() {
-            if write.doom.is_none() {
-                write.attempt.entry = history.operation(write.id).entries(step.position).last();
-                for (at, wait) in moment.waits_of(write.attempt).into_iter().enumerate() {
-                    if !moment.is_usual(wait) {
-                        write.add(wait, ms, at == 0);
-                    }
-                }
+        for write in self.young.iter_mut().filter(|it| it.doom.is_none()) {
+            write.attempt.entry = history.operation(write.id).entries(step.position).last();
+            if let Some(cause) = moment.cause_of(write.attempt) {
+                write.add(cause, self.next_sample_ms - first_ms);
             }
-            if now_ms > write.attempt.sent_ms + SLOW_MS {
-                overdue.push(*request);
-            }
-        }
-        for request in overdue {
-            self.blame(request, step, history, happenings);
         }
     }
 
-    /// Puts a write into a period unless it has one, and adds its notable waits to the cause.
-    /// Returns the number of that period.
+    /// Moves the young write at some place into the period of its cause.
     fn blame(
         &mut self,
-        request: RequestId,
+        place: usize,
         step: &Step,
         history: &mut History,
         happenings: &mut Vec<Happening>,
-    ) -> usize {
-        let known = self.open[&request].period;
-        let number = known.unwrap_or_else(|| self.join_period(request, step, history, happenings));
-        let write = self.open.get_mut(&request).expect("the write is open");
-        let main = known.is_none().then(|| write.main_wait());
-        let kind = self.blames[number][0].0;
-        let mut blamed = Vec::from_iter(main);
-        for share in write.shares.iter_mut().filter(|it| !it.is_blamed) {
-            if Some(share.wait) == main {
-                share.is_blamed = true;
-            } else if share.wait.is_like(kind) && share.ms >= NOTABLE_MS {
-                share.is_blamed = true;
-                blamed.push(share.wait);
-            }
-        }
-        write.period = Some(number);
-        if !blamed.is_empty() {
-            let cause = self.add_blames(number, &blamed);
-            history.measurements.periods.change(number, step.position, |it| it.cause = cause);
-        }
-        number
-    }
-
-    fn join_period(
-        &mut self,
-        request: RequestId,
-        step: &Step,
-        history: &mut History,
-        happenings: &mut Vec<Happening>,
-    ) -> usize {
-        let write = &self.open[&request];
-        let (wait, sent_ms) = (write.main_wait(), write.attempt.sent_ms);
+    ) {
+        let write = self.young.remove(place);
+        let Attempt { request, sent_ms, .. } = write.attempt;
         let start = history.operation(write.id).position;
         let periods = &mut history.measurements.periods;
-        let is_near = |number: &usize| {
-            let sent = periods.get(*number, step.position).map(|it| it.sent);
-            sent.is_some_and(|(_, last_ms)| sent_ms <= last_ms + MAX_GAP_MS)
-        };
-        let alike = self.blames.iter().rposition(|it| it[0].0.is_like(wait));
-        let number = alike.filter(is_near).unwrap_or_else(|| {
-            self.blames.push(vec![(wait, 0)]);
-            let cause = Cause::Waits(vec![wait]);
-            let (sent, [slow, failed, waiting]) = ((sent_ms, sent_ms), [0; 3]);
-            let period = BadPeriod { sent, start, slow, failed, waiting, slowest_ms: 0, cause };
+        let cause = write.into_cause(periods);
+        let number = periods.continued_by(&cause, sent_ms).unwrap_or_else(|| {
+            let outage = self.outages.recent(sent_ms).filter(|it| it.cause == cause);
+            let election = outage.map_or_else(Election::default, |it| it.election);
+            let (sent, slowest_ms, [slow, failed, waiting]) = ((sent_ms, sent_ms), 0, [0; 3]);
+            let period =
+                BadPeriod { sent, start, slow, failed, waiting, slowest_ms, cause, election };
             let number = periods.add(step.position, period);
             happenings.push(Happening::BadPeriod(number));
             number
@@ -282,24 +224,8 @@ impl PeriodFinder {
             period.start = period.start.min(start);
             period.waiting += 1;
         });
-        history.measurements.put_into_period(request, number);
-        number
-    }
-
-    /// Returns the new cause of a period. It leaves out the waits that few of its writes blame.
-    fn add_blames(&mut self, number: usize, waits: &[Wait]) -> Cause {
-        let blames = &mut self.blames[number];
-        for wait in waits {
-            match blames.iter_mut().find(|(known, _)| known == wait) {
-                Some((_, count)) => *count += 1,
-                None => blames.push((*wait, 1)),
-            }
+        if let Some(write) = history.measurements.write_mut(request) {
+            write.period = Some(number);
         }
-        if let Wait::Outage(outage) = blames[0].0 {
-            return Cause::Outage(self.outages.all[outage].clone());
-        }
-        let most = blames.iter().map(|(_, count)| *count).max().unwrap_or(0);
-        let usual = blames.iter().filter(|(_, count)| 4 * count > most);
-        Cause::Waits(usual.map(|(wait, _)| *wait).collect())
     }
 }

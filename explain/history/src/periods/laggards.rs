@@ -1,6 +1,7 @@
 //! Finds the followers that fall behind under steady writes, which no client needs to notice.
 
-use super::waits::{Moment, Wait};
+use super::moment::Moment;
+use super::slowness::ENOUGH_MS;
 use crate::happening::Happening;
 use crate::replay::Step;
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent};
@@ -38,10 +39,10 @@ impl Laggards {
             if row.matched >= committed && row.state == ProgressState::Replicate {
                 self.keeping_up.push(node.id);
             } else if row.matched < committed && term == leader.term && kept_up.contains(&node.id) {
-                let wait = moment.for_acknowledgement(leader, node, row.matched + 1, checked_ms);
-                // A wait of the usual length is only the last part of an earlier, longer one.
-                let reason = if moment.is_usual(wait) { Wait::Unclear } else { wait };
-                happenings.push(Happening::FallsBehind(node.id, reason));
+                let wait = status.wait_to_commit(leader, row.matched + 1);
+                let delay = moment.of_node(leader, node, Some(&wait), checked_ms);
+                let parts = if delay.ms < ENOUGH_MS { Vec::new() } else { delay.slowness.parts };
+                happenings.push(Happening::FallsBehind { node: node.id, leader: leader.id, parts });
             }
         }
         self.checked = (now_ms, leader.term, leader.log.committed);

@@ -1,223 +1,193 @@
-//! The times in which no leader can commit, each with the event that has started it.
+//! Follows the times in which no leader can commit. An outage ends when its cause changes.
 
-use super::MAX_GAP_MS;
-use crate::happening::Happening;
+use super::faults::{Fault, fewest, has_quorum};
+use super::{Cause, MAX_GAP_MS};
 use crate::replay::Step;
-use cluster::event::{Event, MachineEvent, NodeEvent};
+use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{MessageView, NodeView};
 use raft_core::MessageType::{MsgVote, MsgVoteResp};
 use raft_core::{NodeId, StateType, Term};
-use status::{Status, is_responsive};
+use status::Status;
 
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Outage {
-    /// The leader before it, or 0.
-    pub leader: NodeId,
-    pub trigger: Trigger,
-    /// The leader of a later term that has ended it.
-    pub successor: Option<NodeId>,
-    /// Whether no node has had a working quorum at some time.
-    pub has_lacked_quorum: bool,
+    pub cause: Cause,
+    pub election: Election,
+    /// Whether the faults of its cause still block all writes. After them, it lasts until a leader
+    /// is elected.
+    pub is_blocked: bool,
+    start_ms: u64,
+    end_ms: Option<u64>,
+}
+
+/// How an outage is ended.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(crate) struct Election {
+    /// The time since which a quorum could have elected a leader.
     pub(super) start_ms: u64,
-    pub(super) end_ms: Option<u64>,
-    term: Term,
+    /// The new leader, with the time from which it can commit.
+    pub(super) winner: Option<(NodeId, u64)>,
     /// The elections that have started while a vote of an earlier one, or its request, was in
     /// flight.
-    hasty_elections: usize,
+    hasty_starts: usize,
 }
 
-/// Why a leader cannot commit.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) enum Trigger {
-    /// There was no leader when the steady writes started.
-    #[default]
-    NoLeader,
-    Crash,
-    Pause,
-    /// It needs one of these stalled disks.
-    Stall(Vec<NodeId>),
-    /// Its quorum needs one of these nodes, which are down or paused.
-    Stopped(Vec<NodeId>),
-    /// No message reaches it.
-    Deaf,
-    CutOff,
-    /// This node has started an election.
-    Timeout(NodeId),
-    /// This node has a later term, and can reach the leader again.
-    Return(NodeId),
-    Transfer(NodeId),
-    SteppedDown,
-}
-
-impl Outage {
-    pub(crate) fn has_hasty_elections(&self) -> bool {
-        self.hasty_elections > 1
-    }
-}
-
-impl Trigger {
-    /// Returns the fault that keeps `leader` from committing, if there is one.
-    pub(crate) fn of_fault(status: &Status, leader: &NodeView) -> Option<Self> {
-        if !is_responsive(leader) {
-            return Some(if leader.up { Trigger::Pause } else { Trigger::Crash });
-        }
-        // With an append thread, the followers can commit without the leader's disk.
-        if leader.host.disk_stalled && !leader.host.is_async() {
-            return Some(Trigger::Stall(vec![leader.id]));
-        }
-        if status.working_voters(leader).is_quorum {
-            return None;
-        }
-        if status.reachable_voters(leader).is_quorum {
-            return Some(Trigger::Stall(status.node_ids_where(&|it| it.host.disk_stalled)));
-        }
-        let linked = status.node_ids_where(&|it| status.links.are_connected(it.id, leader.id));
-        let is_heard = |it: &NodeView| it.id != leader.id && status.links.reaches(it.id, leader.id);
-        Some(if status.count_voters(leader, &linked).is_quorum {
-            Trigger::Stopped(status.node_ids_where(&|it| !is_responsive(it)))
-        } else if status.nodes.iter().any(is_heard) {
-            Trigger::CutOff
-        } else {
-            Trigger::Deaf
-        })
-    }
-
-    /// Returns why the node that was the leader of `term` is not going to commit any more.
-    fn of(step: &Step, status: &Status, leader: &NodeView, term: Term) -> Option<Self> {
-        let still_leads = leader.role == StateType::Leader && leader.term == term;
-        if (still_leads || !leader.up)
-            && let Some(fault) = Trigger::of_fault(status, leader)
-        {
-            return Some(fault);
-        }
-        let deposes = |it: &&NodeView| {
-            it.term > term && it.id != leader.id && (!still_leads || status.can_respond(it, leader))
-        };
-        let rivals = status.nodes.iter().filter(deposes);
-        let Some(rival) = rivals.max_by_key(|it| (it.term, it.vote == it.id)) else {
-            return (!still_leads).then_some(Trigger::SteppedDown);
-        };
-        Some(if leader.lead_transferee == rival.id {
-            Trigger::Transfer(rival.id)
-        } else if still_leads && !step.events.iter().any(is_change_of_role) {
-            Trigger::Return(rival.id)
-        } else if rival.vote == rival.id {
-            Trigger::Timeout(rival.id)
-        } else {
-            Trigger::SteppedDown
-        })
+impl Election {
+    pub(crate) fn is_hasty(self) -> bool {
+        self.hasty_starts > 1
     }
 }
 
 #[derive(Clone, Default)]
 pub(super) struct Outages {
-    pub all: Vec<Outage>,
-    /// The leader that can commit, with its term.
-    leader: Option<(NodeId, Term)>,
+    latest: Option<Outage>,
+    /// The leader that can commit.
+    pub leader: Option<NodeId>,
+    /// The term of the latest leader.
+    term: Term,
     /// Whether the previous step was read too.
     is_following: bool,
 }
 
 impl Outages {
-    pub(super) fn leader(&self) -> Option<NodeId> {
-        Some(self.leader?.0)
-    }
-
     pub(super) fn ongoing(&self) -> Option<&Outage> {
-        self.all.last().filter(|it| it.end_ms.is_none())
+        self.latest.as_ref().filter(|it| it.end_ms.is_none())
     }
 
-    /// Returns the number of the outage that lasts, or has only just ended.
-    pub(super) fn recent(&self, now_ms: u64) -> Option<usize> {
-        let is_recent = self.all.last()?.end_ms.is_none_or(|end_ms| now_ms <= end_ms + MAX_GAP_MS);
-        is_recent.then(|| self.all.len() - 1)
-    }
-
-    /// Returns the number of the latest outage that has ended this node's leadership.
-    pub(super) fn of_leader(&self, leader: NodeId) -> Option<usize> {
-        self.all.iter().rposition(|it| it.leader == leader)
+    /// Returns the outage that lasts, or has only just ended.
+    pub(super) fn recent(&self, now_ms: u64) -> Option<&Outage> {
+        self.latest
+            .as_ref()
+            .filter(|it| it.end_ms.is_none_or(|end_ms| now_ms <= end_ms + MAX_GAP_MS))
     }
 
     /// Call this in place of `read` while there are no steady writes.
     pub(super) fn skip(&mut self) {
-        self.is_following = false;
+        *self = Outages::default();
     }
 
     /// Returns whether the latest outage can have changed.
-    pub(super) fn read(&mut self, step: &Step, happenings: &[Happening]) -> bool {
+    pub(super) fn read(&mut self, step: &Step) -> bool {
         let is_change = |it: &Event| {
-            is_change_of_role(it) || matches!(it, Event::Machine(MachineEvent::Crashed { .. }))
+            is_change_of_role(it)
+                || matches!(it, Event::Machine(_) | Event::Log(LogEvent::ConfChanged { .. }))
         };
-        let has_new_members = || happenings.iter().any(|it| matches!(it, Happening::Members(_)));
-        let has_changed = step.is_action || step.events.iter().any(is_change) || has_new_members();
-        if self.is_following && !has_changed {
+        if self.is_following && !step.is_action && !step.events.iter().any(is_change) {
             return false;
         }
+        self.is_following = true;
         let (status, now_ms) = (Status::of(step.lab), step.lab.now_ms());
-        let can_commit = |it: &&NodeView| Trigger::of(step, &status, it, it.term).is_none();
-        let leader = status::leader(&status.nodes).filter(can_commit).map(|it| (it.id, it.term));
-        let before = std::mem::replace(&mut self.leader, leader);
-        if !std::mem::replace(&mut self.is_following, true) {
-            self.end(now_ms, None);
-            if leader.is_none() {
-                let stuck = status::leader(&status.nodes).map(|it| (it.id, it.term));
-                self.start(step, &status, stuck);
-            }
-        } else if leader.is_some() {
-            self.end(now_ms, leader);
-        } else if before.is_some() {
-            self.start(step, &status, before);
+        // Of several faults at one time, none was the first.
+        let earlier = self.ongoing().filter(|it| it.start_ms < now_ms);
+        let blockage = blockage(&status, earlier.map_or(&[], |it| it.cause.faults()));
+        if let Some(Outage { cause: Cause::NoQuorum { .. }, is_blocked: true, election, .. }) =
+            &mut self.latest
+        {
+            election.start_ms = now_ms;
         }
-        if leader.is_none() {
-            self.observe(step, &status);
+        let latest = status.latest_leader();
+        let can_commit = |it: &&NodeView| deposition(step, &status, it, it.term).is_none();
+        let leader = latest.filter(|_| blockage.is_none()).filter(can_commit);
+        let before = std::mem::replace(&mut self.leader, leader.map(|it| it.id));
+        if let Some(leader) = leader {
+            self.end(leader, now_ms);
+        } else {
+            let deposed = || deposition(step, &status, status.node(before?)?, self.term);
+            let is_blocked = blockage.is_some();
+            let cause = blockage.or_else(deposed).or_else(|| Some(self.ongoing()?.cause.clone()));
+            self.go_on(step, cause.unwrap_or(Cause::NoLeader), is_blocked);
+        }
+        if let Some(leader) = latest.filter(|_| self.leader.is_some() || self.term == 0) {
+            self.term = leader.term;
         }
         true
     }
 
-    fn start(&mut self, step: &Step, status: &Status, leader: Option<(NodeId, Term)>) {
-        let ((leader, term), start_ms) = (leader.unwrap_or_default(), step.lab.now_ms());
-        let trigger = status.node(leader).and_then(|it| Trigger::of(step, status, it, term));
-        // A leader that the next election replaces at once has not ended the outage.
-        if matches!(trigger, Some(Trigger::Timeout(_)))
-            && !step.is_action
-            && let Some(previous) = self.recent(start_ms)
-        {
-            (self.all[previous].end_ms, self.all[previous].successor) = (None, None);
-            return;
-        }
-        let trigger = trigger.unwrap_or_default();
-        self.all.push(Outage { leader, term, trigger, start_ms, ..Outage::default() });
-    }
-
-    fn end(&mut self, now_ms: u64, leader: Option<(NodeId, Term)>) {
-        if let Some(outage) = self.all.last_mut().filter(|it| it.end_ms.is_none()) {
+    fn end(&mut self, leader: &NodeView, now_ms: u64) {
+        if let Some(outage) = self.latest.as_mut().filter(|it| it.end_ms.is_none()) {
             outage.end_ms = Some(now_ms);
-            outage.successor = leader.filter(|(_, term)| *term > outage.term).map(|(id, _)| id);
+            outage.election.winner = (leader.term > self.term).then_some((leader.id, now_ms));
         }
     }
 
-    fn observe(&mut self, step: &Step, status: &Status) {
-        let Some(outage) = self.all.last_mut() else { return };
-        // Actions at one virtual time count as one.
-        if outage.start_ms == step.lab.now_ms()
-            && matches!(outage.trigger, Trigger::CutOff | Trigger::Stopped(_) | Trigger::Stall(_))
-            && let Some(fault) =
-                status.node(outage.leader).and_then(|it| Trigger::of_fault(status, it))
-        {
-            outage.trigger = fault;
-        }
-        outage.has_lacked_quorum |= !status.nodes.iter().any(|it| status.has_working_quorum(it));
+    fn go_on(&mut self, step: &Step, cause: Cause, is_blocked: bool) {
+        let mut start_ms = step.lab.now_ms();
+        let mut election = match self.recent(start_ms) {
+            Some(outage) if outage.end_ms.is_none() && outage.cause == cause => {
+                start_ms = outage.start_ms;
+                outage.election
+            }
+            // A leader that the next election replaces at once has not ended the haste.
+            Some(outage) => Election { start_ms, winner: None, ..outage.election },
+            None => Election { start_ms, ..Election::default() },
+        };
         for event in step.events {
             if let Event::Node(NodeEvent::RoleChanged { to: StateType::Candidate, term, .. }) =
                 *event
             {
                 let is_late = |it: &MessageView| {
-                    matches!(it.kind, MsgVote | MsgVoteResp) && it.term < term && !it.reject
+                    matches!(it.kind, MsgVote | MsgVoteResp)
+                        && it.term < term
+                        && !it.reject
+                        && !it.held
                 };
-                outage.hasty_elections += usize::from(step.lab.messages().iter().any(is_late));
+                election.hasty_starts += usize::from(step.lab.messages().iter().any(is_late));
             }
         }
+        self.latest = Some(Outage { cause, election, is_blocked, start_ms, end_ms: None });
     }
+}
+
+/// Returns the lasting cause that keeps every write from being committed, if there is one. The
+/// faults that are `named` stay in it for as long as they are enough.
+fn blockage(status: &Status, named: &[Fault]) -> Option<Cause> {
+    let (present, leader) = (Fault::all(status), status.latest_leader());
+    let to_blame = |harms: &dyn Fn(&[Fault]) -> bool| {
+        let still_named = named.iter().all(|it| present.contains(it)).then(|| fewest(named, harms));
+        still_named.flatten().or_else(|| fewest(&present, harms))
+    };
+    if let Some(leader) = leader.filter(|it| !status::is_member(it.id, it)) {
+        return Some(Cause::Removed(leader.id));
+    }
+    let blocks_all =
+        |faults: &[Fault]| !status.nodes.iter().any(|it| has_quorum(status, it, faults));
+    if let Some(faults) = to_blame(&blocks_all).filter(|it| !it.is_empty()) {
+        return Some(Cause::NoQuorum { has_leader: leader.is_some(), faults });
+    }
+    let leader = leader?;
+    let faults = to_blame(&|faults| !has_quorum(status, leader, faults))?;
+    Some(Cause::Blocked { leader: leader.id, faults })
+}
+
+/// Returns why the node that was the leader of `term` is not going to commit any more.
+fn deposition(step: &Step, status: &Status, node: &NodeView, term: Term) -> Option<Cause> {
+    let (leader, still_leads) = (node.id, node.role == StateType::Leader && node.term == term);
+    if !node.up {
+        return Some(Cause::Crash(leader));
+    }
+    let deposes = |it: &&NodeView| {
+        it.term > term && it.id != leader && (!still_leads || status.can_respond(it, node))
+    };
+    let rivals = status.nodes.iter().filter(deposes);
+    let Some(rival) = rivals.max_by_key(|it| (it.term, it.vote == it.id)) else {
+        return (!still_leads).then_some(Cause::SteppedDown(leader));
+    };
+    Some(if node.lead_transferee == rival.id {
+        Cause::Transfer(rival.id)
+    } else if still_leads && !step.events.iter().any(is_change_of_role) {
+        Cause::Return { leader, rival: rival.id }
+    } else if let Some(rival) =
+        status.nodes.iter().find(|it| it.term == rival.term && it.vote == it.id)
+    {
+        // The leader can learn of the term from another node than the candidate.
+        let mut faults = Fault::all(status);
+        faults.retain(
+            |it| matches!(it, Fault::Blocked(links) if links.contains(&(leader, rival.id))),
+        );
+        Cause::Timeout { leader, rival: rival.id, faults }
+    } else {
+        Cause::SteppedDown(leader)
+    })
 }
 
 fn is_change_of_role(event: &Event) -> bool {

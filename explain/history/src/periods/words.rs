@@ -1,17 +1,14 @@
 //! Words a bad period: its times, its harm and its cause.
 
-use super::outages::{Outage, Trigger};
-use super::waits::{DiskState, Link, Trouble, Wait};
-use super::{BadPeriod, Cause, SLOW_MS};
+use super::faults::{Fault, Link, MAX_NAMED_LINKS};
+use super::outages::Election;
+use super::{BadPeriod, Cause, SLOW_MS, SlowPart, Slowness, Trouble};
 use i18n::keys::{self, Key};
 use i18n::rich_text::{self, RichText};
-use sentences::arg::Arg;
+use raft_core::{NONE, NodeId};
 use sentences::speaker::Speaker;
 use sentences::typed_args;
-use std::collections::BTreeSet;
-
-/// More links than this are only counted.
-const MAX_NAMED_LINKS: usize = 4;
+use sorting::SortWithKey;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct PeriodText {
@@ -22,18 +19,8 @@ pub struct PeriodText {
     pub cause: String,
 }
 
-/// The texts of a cause, with the facts in them.
-struct Wording {
-    text: Text,
-    label: Key,
-    args: Vec<(&'static str, Arg)>,
-}
-
-enum Text {
-    /// A phrase for what is waited for.
-    Awaited(Key),
-    Sentence(Key),
-}
+/// A phrase about one node or one link. Equal phrases are joined.
+type Phrase = (Key, Link);
 
 impl BadPeriod {
     pub fn text(&self, speaker: &Speaker) -> PeriodText {
@@ -48,12 +35,9 @@ impl BadPeriod {
         let text = duration(self.slowest_ms.next_multiple_of(100));
         let harm_args =
             typed_args![count, other_count = slow, remaining = waiting, text, limit = SLOW_MS];
-        let wording = self.wording(speaker);
-        let mut sentences = Vec::new();
-        sentences.extend(wording.say(speaker, keys::PERIOD_THEY_WAIT, slow + failed + waiting));
-        if let Cause::Outage(outage) = &self.cause {
-            sentences.extend(outage.course(speaker));
-        }
+        let mut sentences =
+            self.cause.sentences(speaker, keys::PERIOD_THEY_WAIT, slow + failed + waiting);
+        sentences.extend(self.election.sentence(speaker, &self.cause));
         let [first, last] = [self.sent.0, self.sent.1].map(|ms| (ms + 500) / 1_000);
         PeriodText {
             times: if first == last { format!("{first} s") } else { format!("{first}–{last} s") },
@@ -65,123 +49,124 @@ impl BadPeriod {
         }
     }
 
-    /// Returns the cause in two to four words.
+    /// Returns the cause in a few words.
     pub fn label(&self, speaker: &Speaker) -> String {
-        let wording = self.wording(speaker);
-        speaker.say_plainly(wording.label, &wording.args).unwrap_or_default()
+        let (label, node) = match self.cause {
+            Cause::Slow(Slowness { ref parts, .. }) => {
+                let mut labels = Vec::from_iter(parts.iter().map(|it| it.wording().0));
+                let (first, _) = labels[0];
+                labels.retain(|(label, _)| *label == first);
+                return list(speaker, &labels);
+            }
+            Cause::Blocked { ref faults, .. } | Cause::NoQuorum { ref faults, .. } => {
+                return clauses(speaker, faults);
+            }
+            Cause::Client(node, _) => (keys::PERIOD_LABEL_CLIENT, node),
+            Cause::Transfer(node) => (keys::PERIOD_LABEL_TRANSFER, node),
+            Cause::Crash(node) => (keys::PERIOD_LABEL_CRASH, node),
+            Cause::Removed(node) => (keys::PERIOD_LABEL_REMOVED, node),
+            Cause::Return { rival, .. } => (keys::PERIOD_LABEL_RETURN, rival),
+            Cause::NoLeader | Cause::SteppedDown(_) | Cause::Timeout { .. } => {
+                (keys::PERIOD_LABEL_ELECTION, NONE)
+            }
+            Cause::Unclear => (keys::PERIOD_LABEL_UNCLEAR, NONE),
+        };
+        list(speaker, &[(label, (node, NONE))])
     }
+}
 
-    fn wording(&self, speaker: &Speaker) -> Wording {
-        match &self.cause {
-            Cause::Waits(waits) => Wording::of_waits(speaker, waits),
-            Cause::Outage(outage) => Wording::of_trigger(outage.leader, &outage.trigger),
+impl Cause {
+    /// `frame` is the sentence around the slow parts that `count` writes wait for.
+    pub(crate) fn sentences(&self, speaker: &Speaker, frame: Key, count: usize) -> Vec<RichText> {
+        let (mut sentences, reason) = (Vec::new(), clauses(speaker, self.faults()));
+        let mut say = |sentence, leader: NodeId, nodes: &[NodeId]| {
+            let args = typed_args![leader, nodes = nodes.to_vec(), reason = &*reason];
+            sentences.push(speaker.recall(sentence, args));
+        };
+        match *self {
+            Cause::Slow(Slowness { ref parts, ref voters, ref faults, client }) => {
+                if !faults.is_empty() {
+                    say(keys::PERIOD_QUORUM_NEEDS_BECAUSE, NONE, voters);
+                } else if !voters.is_empty() {
+                    say(keys::PERIOD_QUORUM_NEEDS, NONE, voters);
+                }
+                match client {
+                    Some((node, true)) => say(keys::PERIOD_ONLY_CLIENT_NEEDS, NONE, &[node]),
+                    Some((node, false)) => say(keys::PERIOD_CLIENT_NEEDS, NONE, &[node]),
+                    None => {}
+                }
+                sentences.insert(0, SlowPart::sentence(speaker, parts, frame, count));
+            }
+            Cause::Client(node, trouble) => say(sentence_of(trouble), NONE, &[node]),
+            Cause::Transfer(node) => say(keys::PERIOD_TRANSFER, NONE, &[node]),
+            Cause::NoLeader => say(keys::PERIOD_NO_LEADER, NONE, &[]),
+            Cause::Crash(leader) => say(keys::PERIOD_CRASH, leader, &[]),
+            Cause::Removed(leader) => say(keys::PERIOD_REMOVED, leader, &[]),
+            Cause::SteppedDown(leader) => say(keys::PERIOD_STEPPED_DOWN, leader, &[]),
+            Cause::Blocked { leader, .. } => say(keys::PERIOD_BLOCKED, leader, &[]),
+            Cause::NoQuorum { has_leader, .. } => {
+                say(keys::PERIOD_NO_QUORUM, NONE, &[]);
+                if !has_leader {
+                    say(keys::PERIOD_NO_LEADER, NONE, &[]);
+                }
+            }
+            Cause::Timeout { leader, rival, ref faults } => {
+                say(keys::PERIOD_TIMEOUT, leader, &[rival]);
+                if !faults.is_empty() {
+                    say(keys::PERIOD_UNHEARD, leader, &[rival]);
+                }
+            }
+            Cause::Return { leader, rival } => say(keys::PERIOD_RETURN, leader, &[rival]),
+            Cause::Unclear => say(keys::PERIOD_UNCLEAR, NONE, &[]),
         }
+        sentences
     }
 }
 
-impl Wait {
-    /// Says what some waits of one kind are for. `frame` is the sentence around such a phrase.
-    pub(crate) fn sentence(speaker: &Speaker, waits: &[Wait], frame: Key) -> Option<RichText> {
-        Wording::of_waits(speaker, waits).say(speaker, frame, 0)
-    }
-}
-
-impl Trigger {
-    pub(crate) fn sentence(&self, speaker: &Speaker, leader: u64) -> Option<RichText> {
-        Wording::of_trigger(leader, self).say(speaker, keys::PERIOD_WRITES_WAIT, 0)
-    }
-}
-
-impl Outage {
-    /// Says why it lasts as long as it does.
-    fn course(&self, speaker: &Speaker) -> Option<RichText> {
-        let is_about_quorum = matches!(self.trigger, Trigger::Stopped(_) | Trigger::Stall(_));
-        if self.has_lacked_quorum {
-            return if is_about_quorum { None } else { speaker.say(keys::PERIOD_NO_QUORUM, &[]) };
-        }
-        if self.has_hasty_elections() {
+impl Election {
+    /// Says why an outage with this cause lasts as long as it does.
+    fn sentence(self, speaker: &Speaker, cause: &Cause) -> Option<RichText> {
+        if self.is_hasty() {
             return speaker.say(keys::PERIOD_HASTY_ELECTIONS, &[]);
         }
-        let (node, text) = (self.successor?, duration(self.end_ms? - self.start_ms));
-        speaker.say(keys::PERIOD_ELECTING, typed_args![node, text])
+        let (node, end_ms) = self.winner?;
+        let sentence = match cause {
+            Cause::NoQuorum { .. } => keys::PERIOD_ELECTING_AFTER,
+            _ => keys::PERIOD_ELECTING,
+        };
+        speaker.say(sentence, typed_args![node, text = duration(end_ms - self.start_ms)])
     }
 }
 
-impl Wording {
-    fn say(&self, speaker: &Speaker, frame: Key, count: usize) -> Option<RichText> {
-        match self.text {
-            Text::Sentence(sentence) => speaker.say(sentence, &self.args),
-            Text::Awaited(phrase) => {
-                let text = speaker.say_plainly(phrase, &self.args)?;
-                speaker.say(frame, typed_args![count, text])
-            }
-        }
+impl SlowPart {
+    /// Says that `count` writes wait for some parts. `frame` is the sentence around them.
+    pub(crate) fn sentence(
+        speaker: &Speaker,
+        parts: &[Self],
+        frame: Key,
+        count: usize,
+    ) -> RichText {
+        let phrases = Vec::from_iter(parts.iter().map(|it| it.wording().1));
+        speaker.recall(frame, typed_args![count, text = list(speaker, &phrases)])
     }
 
-    fn of_waits(speaker: &Speaker, waits: &[Wait]) -> Self {
-        use Text::{Awaited, Sentence};
-        let (mut nodes, mut links) = (BTreeSet::new(), BTreeSet::new());
-        for wait in waits {
-            match *wait {
-                Wait::Disk { node, .. }
-                | Wait::Window(node)
-                | Wait::Transfer(node)
-                | Wait::Client(node, _)
-                | Wait::Repair(node) => nodes.extend([node]),
-                Wait::Delay(link) | Wait::Loss(link) => links.extend([link]),
-                Wait::Outage(_) | Wait::Unclear => {}
+    /// Returns its label and its phrase.
+    fn wording(self) -> (Phrase, Phrase) {
+        use keys::*;
+        let (label, phrase, subject) = match self {
+            Self::LeadersDisk(node) => (PERIOD_LABEL_DISK, PERIOD_LEADERS_DISK, (node, NONE)),
+            Self::Disk(node) => (PERIOD_LABEL_DISK, PERIOD_DISK, (node, NONE)),
+            Self::AppendThread(node) => {
+                (PERIOD_LABEL_APPEND_THREAD, PERIOD_APPEND_THREAD, (node, NONE))
             }
-        }
-        let (text, label) = match waits[0] {
-            Wait::Disk { state: DiskState::Stalled, .. } => {
-                (Awaited(keys::PERIOD_STALLED_DISK), keys::PERIOD_LABEL_STALLED)
-            }
-            Wait::Disk { state: DiskState::Queued, .. } => {
-                (Awaited(keys::PERIOD_APPEND_THREAD), keys::PERIOD_LABEL_APPEND_THREAD)
-            }
-            Wait::Disk { is_leader: true, .. } if nodes.len() == 1 => {
-                (Awaited(keys::PERIOD_LEADERS_DISK), keys::PERIOD_LABEL_DISK)
-            }
-            Wait::Disk { .. } => (Awaited(keys::PERIOD_DISK), keys::PERIOD_LABEL_DISK),
-            Wait::Delay(_) => (Awaited(keys::PERIOD_DELAY), keys::PERIOD_LABEL_DELAY),
-            Wait::Loss(_) => (Sentence(keys::PERIOD_LOSS), keys::PERIOD_LABEL_LOSS),
-            Wait::Window(_) => (Awaited(keys::PERIOD_WINDOW), keys::PERIOD_LABEL_WINDOW),
-            Wait::Transfer(_) => (Sentence(keys::PERIOD_TRANSFER), keys::PERIOD_LABEL_TRANSFER),
-            Wait::Client(_, trouble) => (Sentence(sentence_of(trouble)), keys::PERIOD_LABEL_CLIENT),
-            Wait::Repair(_) => (Awaited(keys::PERIOD_REPAIR), keys::PERIOD_LABEL_UNCLEAR),
-            Wait::Outage(_) | Wait::Unclear => {
-                (Sentence(keys::PERIOD_UNCLEAR), keys::PERIOD_LABEL_UNCLEAR)
-            }
+            Self::StalledDisk(node) => (PERIOD_LABEL_STALLED, PERIOD_STALLED_DISK, (node, NONE)),
+            Self::Delay(link) => (PERIOD_LABEL_DELAY, PERIOD_DELAY, link),
+            Self::Loss(link) => (PERIOD_LABEL_LOSS, PERIOD_LOSS, link),
+            Self::Window(node) => (PERIOD_LABEL_WINDOW, PERIOD_WINDOW, (node, NONE)),
+            Self::SizeLimit(node) => (PERIOD_LABEL_WINDOW, PERIOD_SIZE_LIMIT, (node, NONE)),
+            Self::Repair(node) => (PERIOD_LABEL_UNCLEAR, PERIOD_REPAIR, (node, NONE)),
         };
-        let (count, nodes, values) =
-            (links.len(), Vec::from_iter(nodes), names_of(speaker, &links));
-        Wording { text, label, args: typed_args![nodes, count, values].to_vec() }
-    }
-
-    fn of_trigger(leader: u64, trigger: &Trigger) -> Self {
-        use Text::{Awaited, Sentence};
-        let election = keys::PERIOD_LABEL_ELECTION;
-        let no_quorum = keys::PERIOD_LABEL_NO_QUORUM;
-        let (text, label, nodes) = match trigger.clone() {
-            Trigger::NoLeader => (Sentence(keys::PERIOD_NO_LEADER), election, vec![]),
-            Trigger::Crash => (Sentence(keys::PERIOD_CRASH), keys::PERIOD_LABEL_CRASH, vec![]),
-            Trigger::Pause => (Sentence(keys::PERIOD_PAUSE), keys::PERIOD_LABEL_PAUSE, vec![]),
-            Trigger::Stall(nodes) => {
-                (Awaited(keys::PERIOD_STALLED_DISK), keys::PERIOD_LABEL_STALLED, nodes)
-            }
-            Trigger::Stopped(nodes) => (Sentence(keys::PERIOD_STOPPED), no_quorum, nodes),
-            Trigger::Deaf => (Sentence(keys::PERIOD_DEAF), keys::PERIOD_LABEL_CUT_OFF, vec![]),
-            Trigger::CutOff => (Sentence(keys::PERIOD_CUT_OFF), keys::PERIOD_LABEL_CUT_OFF, vec![]),
-            Trigger::Timeout(node) => (Sentence(keys::PERIOD_TIMEOUT), election, vec![node]),
-            Trigger::Return(node) => {
-                (Sentence(keys::PERIOD_RETURN), keys::PERIOD_LABEL_RETURN, vec![node])
-            }
-            Trigger::Transfer(node) => {
-                (Sentence(keys::PERIOD_TRANSFER), keys::PERIOD_LABEL_TRANSFER, vec![node])
-            }
-            Trigger::SteppedDown => (Sentence(keys::PERIOD_STEPPED_DOWN), election, vec![]),
-        };
-        Wording { text, label, args: typed_args![leader, nodes].to_vec() }
+        ((label, subject), (phrase, subject))
     }
 }
 
@@ -190,18 +175,43 @@ fn sentence_of(trouble: Trouble) -> Key {
         Trouble::Down => keys::PERIOD_CLIENT_DOWN,
         Trouble::Paused => keys::PERIOD_CLIENT_PAUSED,
         Trouble::CutOff => keys::PERIOD_CLIENT_CUT_OFF,
+        Trouble::Removed => keys::PERIOD_CLIENT_REMOVED,
         Trouble::Leaderless => keys::PERIOD_CLIENT_LEADERLESS,
-        Trouble::Behind => keys::PERIOD_CLIENT_BEHIND,
         Trouble::NotForwarding => keys::PERIOD_CLIENT_NOT_FORWARDING,
     }
 }
 
-fn names_of(speaker: &Speaker, links: &BTreeSet<Link>) -> String {
-    if links.len() > MAX_NAMED_LINKS {
-        return speaker.locale.format(keys::PERIOD_LINKS, i18n::args![count = links.len()]);
-    }
-    let names = Vec::from_iter(links.iter().map(|(from, to)| format!("n{from}→n{to}")));
-    names.join(&speaker.locale.get(keys::WORD_LIST))
+/// Words some faults, such as `n1 is down and n2 is isolated`.
+fn clauses(speaker: &Speaker, faults: &[Fault]) -> String {
+    let clause = |fault: &Fault| match *fault {
+        Fault::Blocked(ref links) if links.len() > 1 => (keys::PERIOD_IS_PARTITIONED, links[0]),
+        Fault::Blocked(ref links) => (keys::PERIOD_IS_BLOCKED, links[0]),
+        Fault::Stalled(node) => (keys::PERIOD_IS_STALLED, (node, NONE)),
+        Fault::Paused(node) => (keys::PERIOD_IS_PAUSED, (node, NONE)),
+        Fault::Isolated(node) => (keys::PERIOD_IS_ISOLATED, (node, NONE)),
+        Fault::Down(node) => (keys::PERIOD_IS_DOWN, (node, NONE)),
+    };
+    list(speaker, &Vec::from_iter(faults.iter().rev().map(clause)))
+}
+
+/// Words each kind of phrase once, for all its nodes or links.
+fn list(speaker: &Speaker, phrases: &[Phrase]) -> String {
+    let (locale, mut phrases) = (speaker.locale, phrases.to_vec());
+    let order = phrases.clone();
+    phrases.sort_with_key(|it| (order.iter().position(|first| first.0 == it.0), it.1));
+    let word = |alike: &[Phrase]| {
+        let (count, nodes) =
+            (alike.len(), Vec::from_iter(alike.iter().map(|(_, (node, _))| *node)));
+        let text = if count > MAX_NAMED_LINKS {
+            locale.format(keys::PERIOD_LINKS, i18n::args![count])
+        } else {
+            let names = alike.iter().map(|(_, (from, to))| format!("n{from}→n{to}"));
+            Vec::from_iter(names).join(&locale.get(keys::WORD_LIST))
+        };
+        rich_text::plain(&speaker.recall(alike[0].0, typed_args![nodes, count, text]))
+    };
+    let texts = Vec::from_iter(phrases.chunk_by(|a, b| a.0 == b.0).map(word));
+    texts.join(&locale.get(keys::PERIOD_AND))
 }
 
 /// Formats a duration to a tenth of a second, such as `0.7 s`.

@@ -150,7 +150,12 @@ fn no_continuation_refutes_a_verdict() {
         recover(&mut run, 1);
         act_randomly(rng, &mut run, RUN_STEPS);
         let history = history(&run, depth);
-        words::assert_true(&format!("seed {seed} of the fates"), &run, depth);
+        words::assert_true(
+            &format!("seed {seed} of the fates"),
+            &words::Record::of(&run, depth),
+            &run,
+            words::Texts::All,
+        );
         let mut forks = close_calls(&history);
         while forks.len() > FORKS {
             forks.swap_remove(rng.below(forks.len() as u64) as usize);

@@ -1,6 +1,6 @@
 //! Steady writes: the effects of the settings, and an oracle for the chart, the rows and the state.
 
-mod causes;
+mod fewest_faults;
 mod oracle;
 mod periods;
 
@@ -30,7 +30,7 @@ fn states(mut run: Timeline) -> Vec<String> {
         states.extend(state.map(|it| plain(&it.headline)));
     }
     states.reverse();
-    states.dedup_by_key(|it| it.split("slow disk").next().unwrap().to_owned());
+    states.dedup_by_key(|it| it.split(" disk").next().unwrap().to_owned());
     states.reverse();
     states
 }
@@ -40,11 +40,11 @@ fn each_setting_has_its_effect_and_the_headline_names_the_queue() {
     let cases = [
         ("", "", "Writes commit"),
         ("inflight=1", "", "Writes commit"),
-        ("inflight=1 max-size-per-msg=0", "", "Inflights"),
+        ("inflight=1 max-size-per-msg=0", "", "(Inflights) and the size limit of n1"),
         ("", "set fsync=300ms node=3", "Writes commit"),
-        ("", "set fsync=300ms node=1", "disk of n1, the leader"),
+        ("", "set fsync=300ms node=1", "disk of the leader n1"),
         ("async-writes=true", "", "Writes commit"),
-        ("fsync=100ms", "", "slow disks of n1"),
+        ("fsync=100ms", "", "the leader n1 and the slow disks of n2, n3"),
         ("fsync=100ms async-writes=true group-commit=false", "", "the append thread"),
     ];
     let measure = |(settings, fault, state)| {
@@ -143,12 +143,13 @@ fn a_follower_that_has_only_rejected_appends_has_no_row() {
         144 Cut 5 links
         145 Send 10 writes a second to n1
         234 Restore 2 links
-        292 n2 has every committed entry again, after 1 rejection [An earlier append had not arrived.]
-    "#]].assert_eq(&rows(&history(&run, Depth::Etcd), &run, Locale::EN));
+        292 n2 has every committed entry, after 1 rejection [An earlier append had not arrived.]
+    "#]]
+    .assert_eq(&rows(&history(&run, Depth::Etcd), &run, Locale::EN));
 }
 
 #[test]
-fn appends_that_overtake_each_other_have_one_row_with_all_rejections() {
+fn appends_that_overtake_each_other_share_a_row_while_it_is_true() {
     let run = play(
         "cluster nodes=3 seed=3 delay=5ms..80ms reorder=true\ncampaign 1\nrun until quiet
         load 40/s\nrun 1s",
@@ -157,7 +158,11 @@ fn appends_that_overtake_each_other_have_one_row_with_all_rejections() {
         1 Time out n1
         14 n1 becomes the leader in term 1
         99 Send 40 writes a second to n1
-        1482 n2, n3 have every committed entry again, after 44 rejections [An append had overtaken an earlier one.]
+        522 n2, n3 have every committed entry, after 11 rejections [An append had overtaken an earlier one.]
+        833 n2, n3 have every committed entry, after 16 rejections [An append had overtaken an earlier one.]
+        1187 n2, n3 have every committed entry, after 9 rejections [An append had overtaken an earlier one.]
+        1302 n2, n3 have every committed entry, after 5 rejections [An append had overtaken an earlier one.]
+        1489 n2, n3 have every committed entry, after 4 rejections [An append had overtaken an earlier one.]
     "#]].assert_eq(&rows(&history(&run, Depth::Etcd), &run, Locale::EN));
 }
 
@@ -203,7 +208,7 @@ fn random_run(seed: u64) -> Timeline {
 fn every_figure_dot_row_and_state_agrees_with_the_events() {
     sweep::for_each(sweep::seeds(24), |seed| {
         let mut run = random_run(seed);
-        oracle::assert_true(&run, &history(&run, Depth::Etcd));
+        oracle::assert_true(&format!("load {seed}"), &run, &history(&run, Depth::Etcd));
 
         // Play finds its stops without the outline, but the step buttons must visit them too.
         let (recorded, mut outline) = (run.clone(), Outline::default());

@@ -42,9 +42,9 @@ fn result(history: &History, run: &Timeline, locale: Locale) -> Option<String> {
     Some(format!("{} / {}", plain(&result.headline), plain(&result.explanation)))
 }
 
-/// Returns the name and the run of each script in `cases/`.
-fn cases() -> Vec<(String, Timeline)> {
-    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/history/cases");
+/// Returns the name and the run of each script in a directory.
+fn runs_in(directory: &str) -> Vec<(String, Timeline)> {
+    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/history").join(directory);
     let case = |path: std::path::PathBuf| {
         let name = path.file_stem().unwrap().to_string_lossy().into_owned();
         (name, play(&std::fs::read_to_string(path).unwrap()))
@@ -77,7 +77,7 @@ fn experiments_have_their_rows_and_results() {
 
 #[test]
 fn every_action_has_its_outcome_and_the_worst_news_comes_first() {
-    let told = cases().into_iter().map(|(name, run)| {
+    let told = runs_in("cases").into_iter().map(|(name, run)| {
         let history = history(&run, Depth::Etcd);
         let result = history.view(&run, Locale::EN, Depth::Etcd).result_line();
         format!("# {name}\n{}{result}\n", rows(&history, &run, Locale::EN))
@@ -177,7 +177,7 @@ fn a_lost_disk_overturns_a_commit() {
         171 Time out n3
         186 n3 becomes the leader in term 2
         186 Violation: n3 is the leader in term 2 but lacks x=1, which was committed [The invariant is “Leader Completeness”.]
-        215 n2 catches up after 1 rejection
+        219 n2 catches up after 1 rejection
         229 x=1 was committed, but is replaced [At its index (2), a node has committed another entry. Its client was told that it had succeeded.]
         229 Violation: A client was told that x=1 succeeded, but n3 has the no-op entry of term 2 at that write’s index [The invariant is “State Machine Safety”.]
         1 write: 0 committed, 1 never will, 0 undecided
@@ -196,7 +196,7 @@ fn a_write_without_a_quorum_waits_and_reads_and_members_have_results() {
         96 Crash n2, n3 [n2’s committed falls from 1 to 0, because the newer value was not fsynced.]
         97 Propose x=1 to n1
         130 Restart n2
-        168 n2 catches up after 2 rejections [An earlier append had not arrived.]
+        172 n2 catches up after 2 rejections [An earlier append had not arrived.]
         181 x=1 is committed
         219 Send a ReadIndex read of x to n1
         235 The response to a ReadIndex read of x is “1”

@@ -1,19 +1,28 @@
 //! Reads every row, reason and result, and the lettered lines of every backoff, as English text.
 //! Checks each node, count and step that they name against the nodes' own logs and events.
 //!
+//! The rows are also read in the swarm's runs, which have every setting and fault.
+//!
 //! It uses neither `status` nor the history's own record, and fails on a text without a rule. Every
 //! write in its runs has its own text, which the history does not rely on.
 
 mod backoffs;
+mod causes;
 mod copies;
 mod duties;
 mod facts;
 mod pattern;
+mod periods;
 mod reasons;
 mod record;
 mod results;
 mod rows;
 mod runs;
+mod settings;
+mod swarm_runs;
+
+pub(crate) use periods::has_held;
+pub(crate) use record::Record;
 
 use crate::history;
 use ::history::{History, Row};
@@ -22,7 +31,6 @@ use narration::format::Depth;
 use narration::i18n::Locale;
 use narration::rich_text::plain;
 use pattern::{Rules, Said};
-use record::Record;
 use std::collections::{BTreeMap, BTreeSet};
 use test_support::sweep;
 use timeline::Timeline;
@@ -35,9 +43,14 @@ const MAX_RESULT_SENTENCES: usize = 3;
 /// Words of the rules that the random runs of a full sweep must need.
 #[rustfmt::skip]
 const SITUATIONS: [&str; 14] = [
-    "It reached only", "receives nothing from", "responses do not arrive", "loss {#}%", "retries",
+    "It reached only", "receives nothing from", "responses do not arrive", "has new settings", "retries",
     "skips the copy", "a second time", "stale", "ignores {w}", "The new configuration",
     "installs the snapshot", "the disk that {n} lost", "is replaced", "The transfer to",
+];
+#[rustfmt::skip]
+const SWARM_SITUATIONS: [&str; 8] = [
+    "has every committed entry", "Stall the disk", "is not a member", "installs the snapshot",
+    "No node can reach a quorum", "The quorum needs", "the client sends to", "is set to crash",
 ];
 
 /// Reads the texts of one run.
@@ -94,8 +107,16 @@ impl Reader<'_> {
             self.fault("the rows are out of order".into());
         }
         let mut told = Vec::new();
-        for (number, Row { position, text, reason, target, .. }) in rows {
+        let mut periods = 0..;
+        for (number, row) in rows {
             let since = *self.row_starts.entry(number).or_insert(here);
+            if row.times.is_some() {
+                if all {
+                    self.read_period(periods.next().unwrap(), &row);
+                }
+                continue;
+            }
+            let Row { position, text, reason, target, .. } = row;
             if position == here || all && reason.is_some() {
                 let subject = self.judge(&[rows::RULES], &text, (since, position), &[]);
                 let mut subject = subject.unwrap_or_default();
@@ -177,9 +198,21 @@ impl Reader<'_> {
     }
 }
 
-/// Reads all texts of a run, and returns the rules that have judged them.
-pub(crate) fn assert_true(name: &str, run: &Timeline, depth: Depth) -> BTreeSet<&'static str> {
-    let (record, history) = (&Record::of(run, depth), &history(run, depth));
+/// Which texts of a run are read.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Texts {
+    Rows,
+    All,
+}
+
+/// Reads the texts of a run, and returns the rules that have judged them.
+pub(crate) fn assert_true(
+    name: &str,
+    record: &Record,
+    run: &Timeline,
+    texts: Texts,
+) -> BTreeSet<&'static str> {
+    let (depth, history) = (record.depth, &history(run, record.depth));
     let (row_starts, used_rules, faults) = Default::default();
     let mut reader = Reader { record, history, run: run.clone(), row_starts, used_rules, faults };
     reader.run.seek(0);
@@ -187,6 +220,9 @@ pub(crate) fn assert_true(name: &str, run: &Timeline, depth: Depth) -> BTreeSet<
         let here = reader.run.position();
         let is_thorough = here.is_multiple_of(READING_GAP) || here == run.len();
         reader.read_rows(is_thorough);
+        if texts == Texts::Rows {
+            continue;
+        }
         reader.read_backoff();
         if here.is_multiple_of(4 * READING_GAP) || here == run.len() {
             reader.read_requests();
@@ -208,7 +244,8 @@ pub(crate) fn assert_true(name: &str, run: &Timeline, depth: Depth) -> BTreeSet<
 fn every_row_reason_and_result_is_true_at_its_step() {
     let of_seeds = sweep::map(sweep::seeds(60), |seed| {
         let depth = if seed % 5 == 0 { Depth::Paper } else { Depth::Etcd };
-        assert_true(&format!("seed {seed}"), &runs::random(seed), depth)
+        let run = runs::random(seed);
+        assert_true(&format!("seed {seed}"), &Record::of(&run, depth), &run, Texts::All)
     });
     let used = BTreeSet::from_iter(of_seeds.into_iter().flatten());
     for words in SITUATIONS {
@@ -220,14 +257,33 @@ fn every_row_reason_and_result_is_true_at_its_step() {
 }
 
 #[test]
+fn every_row_of_the_swarms_runs_is_true_at_its_step() {
+    let of_seeds = sweep::map(sweep::seeds(100), |seed| {
+        let depth = if seed % 5 == 0 { Depth::Paper } else { Depth::Etcd };
+        let run = swarm_runs::random(seed);
+        assert_true(&format!("swarm {seed}"), &Record::of(&run, depth), &run, Texts::Rows)
+    });
+    let used = BTreeSet::from_iter(of_seeds.into_iter().flatten());
+    for words in SWARM_SITUATIONS {
+        assert!(
+            !sweep::is_full() || used.iter().any(|it| it.contains(words)),
+            "no run has {words:?}"
+        );
+    }
+}
+
+#[test]
 fn the_texts_of_the_known_cases_are_true() {
-    let cases = BTreeMap::from_iter(crate::cases());
-    sweep::for_each(cases.keys(), |name| drop(assert_true(name, &cases[name], Depth::Etcd)));
+    let cases = BTreeMap::from_iter(crate::runs_in("cases"));
+    sweep::for_each(cases.keys(), |name| {
+        let run = &cases[name];
+        assert_true(name, &Record::of(run, Depth::Etcd), run, Texts::All);
+    });
 }
 
 #[test]
 fn the_oracle_notices_false_texts_and_unknown_ones() {
-    let cases = BTreeMap::from_iter(crate::cases());
+    let cases = BTreeMap::from_iter(crate::runs_in("cases"));
     let faults = |case: &str, text: &str| {
         let run = cases[case].clone();
         let (record, history) = (&Record::of(&run, Depth::Etcd), &history(&run, Depth::Etcd));

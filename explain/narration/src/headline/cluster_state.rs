@@ -223,7 +223,7 @@ fn catching_up(step: &StepContext, leader: &NodeView, node: &NodeView) -> Draft 
     let of_both = |headline| of_node(headline).about(&[node.id, leader.id]);
     let lagging_row = step.progress(leader.id, node.id).filter(|row| row.matched < last);
     if !step.links.are_connected(leader.id, node.id) {
-        let lacks_only_match = status::has_caught_up(node, leader) && node.log.machine == last;
+        let lacks_only_match = status::ends_like_leader(node, leader) && node.log.machine == last;
         let draft = match lagging_row {
             Some(row) if lacks_only_match => match_behind(step, leader, row),
             _ => of_both(TOLD_WAITS_LINK),

@@ -86,7 +86,9 @@ impl ClaimChecker<'_> {
             ReachesQuorum(name) => step.reachable_voters(node(name)?).is_quorum,
             LeadsQuorum(name) => step.working_leader()?.id == node(name)?.id,
             SomeNodeLeadsQuorum => step.working_leader().is_some(),
-            HasCaughtUp(name) => status::has_caught_up(node(name)?, step.latest_leader()?),
+            HasCaughtUp(name) => step.has_caught_up(node(name)?),
+            KeepsUp(name) => step.keeps_up(node(name)?),
+            Follows { node: follower, leader } => node(follower)?.lead == node(leader)?.id,
             HasApplied(name, index) => self.arg(index)?.number()? <= step.applied(node(name)?),
             ShowsCommit(index) => step.shows_commit(self.arg(index)?.number()?),
             MatchLags { leader, node: follower } => {

@@ -26,17 +26,11 @@ pub fn is_member(node: NodeId, leader: &NodeView) -> bool {
 
 /// Returns whether a running node's log ends with the leader's last entry. A snapshot counts once
 /// it is installed.
-pub fn has_caught_up(node: &NodeView, leader: &NodeView) -> bool {
+pub fn ends_like_leader(node: &NodeView, leader: &NodeView) -> bool {
     let (snapshot_index, _) = node.log.snapshot;
     node.up
         && (node.log.last, node.log.last_term) == (leader.log.last, leader.log.last_term)
         && node.log.machine >= snapshot_index
-}
-
-/// Returns whether a running node has every entry that the leader has committed. Under steady
-/// writes, a follower might never catch up, because the newest entries are always in flight.
-pub fn keeps_up(node: &NodeView, leader: &NodeView) -> bool {
-    node.up && node.log.last_term == leader.term && node.log.last >= leader.log.committed
 }
 
 /// Returns whether the leader knows that a node has its whole log.
@@ -49,7 +43,7 @@ pub fn has_acknowledged(node: NodeId, leader: &NodeView) -> bool {
 
 /// Returns whether a node has caught up, has said so, and has executed every entry.
 pub fn is_level(node: &NodeView, leader: &NodeView) -> bool {
-    has_caught_up(node, leader)
+    ends_like_leader(node, leader)
         && has_acknowledged(node.id, leader)
         && node.log.machine == leader.log.last
 }

@@ -1,9 +1,9 @@
 //! Recomputes the chart from the events and the nodes' views, and reads the English rows and states
 //! of steady writes. It knows a write only by its text, and goes through time by the millisecond.
 
-use super::causes::Past;
+use crate::words;
 use cluster::event::{ClientEvent, Event, LogEvent, NodeEvent};
-use cluster::view::NodeView;
+use cluster::view::{HostStage, NodeView};
 use history::measurements::{Figures, NodeState, Response, Write};
 use history::{History, Row};
 use i18n::Locale;
@@ -42,9 +42,9 @@ impl Seen {
 #[derive(Default)]
 struct Record {
     writes: Vec<Seen>,
-    /// The time at which a node has first voted for itself in each term.
-    elections: BTreeMap<u64, u64>,
-    past: Past,
+    /// The times at which a node has voted for itself.
+    elections: Vec<u64>,
+    now_ms: u64,
     /// The rate of the load from each time on.
     rates: BTreeMap<u64, u64>,
     /// After each step from the first write on: the time, and each node's state and backlog.
@@ -53,13 +53,15 @@ struct Record {
     applied: BTreeMap<u64, u64>,
 }
 
-pub(super) fn assert_true(recorded: &Timeline, history: &History) {
+pub(super) fn assert_true(name: &str, recorded: &Timeline, history: &History) {
     let (mut run, mut record) = (recorded.clone(), Record::default());
+    let steps = words::Record::of(recorded, Depth::Etcd);
+    words::assert_true(name, &steps, recorded, words::Texts::Rows);
     run.seek(0);
     while run.position() < run.len() && run.step() {
         record.read(&run);
         if run.position().is_multiple_of(23) {
-            record.check_state(&run, history);
+            record.check_state(&run, history, &steps);
         }
     }
     record.check_dots(history);
@@ -73,8 +75,8 @@ pub(super) fn assert_true(recorded: &Timeline, history: &History) {
 
 impl Record {
     fn read(&mut self, run: &Timeline) {
-        self.past.read(run);
         let now = run.lab().now_ms();
+        self.now_ms = now;
         if let Some(cluster::input::Input::Load { rate, .. }) = run.last_input() {
             self.rates.insert(now, rate);
         }
@@ -110,10 +112,8 @@ impl Record {
                         }
                     }
                 }
-                Event::Node(NodeEvent::VoteCast { node, term, candidate })
-                    if node == candidate && self.elections.keys().all(|it| it < term) =>
-                {
-                    self.elections.insert(*term, now);
+                Event::Node(NodeEvent::VoteCast { node, candidate, .. }) if node == candidate => {
+                    self.elections.push(now);
                 }
                 _ => {}
             }
@@ -138,15 +138,17 @@ impl Record {
         let writes =
             Vec::from_iter(self.writes.iter().filter(|it| from <= it.sent_ms && it.sent_ms <= to));
         let times = Vec::from_iter(writes.iter().filter_map(|it| it.response_ms()));
+        let open = writes.iter().filter(|it| it.end_ms.is_none());
+        let waits = Vec::from_iter(open.map(|it| self.now_ms - it.sent_ms));
         let covers_most = |ms: &u64| 2 * times.iter().filter(|it| *it <= ms).count() > times.len();
         let is_counted = |ms: &&u64| (from.max(self.writes[0].sent_ms)..=to).contains(ms);
         Figures {
             succeeded: times.len(),
             failed: writes.iter().filter(|it| it.end_ms.is_some()).count() - times.len(),
             waiting: writes.iter().filter(|it| it.end_ms.is_none()).count(),
-            slow: times.iter().filter(|ms| **ms >= 501).count(),
+            slow: times.iter().chain(&waits).filter(|ms| **ms >= 501).count(),
             median_ms: times.iter().copied().filter(covers_most).min(),
-            elections: self.elections.values().filter(is_counted).count(),
+            elections: self.elections.iter().filter(is_counted).count(),
         }
     }
 
@@ -187,40 +189,14 @@ impl Record {
         assert!((from - slices.width_ms..from).contains(&self.samples.last().unwrap().0));
     }
 
-    /// Every steady write must have its response.
+    /// The oracle of the words reads all else in the rows.
     fn check_rows(&self, run: &Timeline, history: &History) {
         let view = history.view(run, Locale::EN, Depth::Etcd);
-        let (mut period_count, mut past) = (0, run.clone());
+        let mut period_count = 0;
         for (_, row) in view.rows(0..history.rows_until(run.len()), run.len()) {
-            past.seek(row.position);
-            let (text, numbers, now) = (&row.text, numbers(&row.text), past.lab().now_ms());
-            if text.contains("a second to") {
-                let next = self.writes.iter().find(|it| it.is_steady() && it.sent_ms > now);
-                assert_eq!(numbers, [self.rate_at(now), next.unwrap().node], "{text}");
-            } else if text == "Stop the steady writes" {
-                assert_eq!(self.rate_at(now), 0);
-            } else if text.contains("every committed entry again") {
-                let nodes = &numbers[..numbers.len() - usize::from(text.contains("rejection"))];
-                let gains = |event: &Event| {
-                    matches!(*event, Event::Log(
-                        LogEvent::Appended { node, .. } | LogEvent::SnapshotInstalled { node, .. }
-                    ) if nodes.contains(&node)
-                        && past.lab().nodes()[node as usize - 1].log.last >= leaders_commit(&past))
-                };
-                assert!(past.events().iter().any(gains), "{text} at {}", row.position);
-            } else if row.times.is_some() {
+            if row.times.is_some() {
                 self.check_period(&row, period_count, history, run);
                 period_count += 1;
-            } else if text.contains("falls behind") {
-                let (nodes, reason) = (past.lab().nodes(), row.reason.as_deref().unwrap_or(""));
-                let mut rows =
-                    nodes.iter().flat_map(|it| it.progress.iter().map(move |row| (it, row)));
-                assert!(
-                    rows.any(
-                        |(it, row)| row.follower == numbers[0] && row.matched < it.log.committed
-                    )
-                );
-                self.past.assert_true(reason, (now.saturating_sub(2_500), now), run);
             }
         }
         Self::check_rejections(run, history);
@@ -238,19 +214,9 @@ impl Record {
         let seconds = numbers(row.times.as_ref().unwrap());
         let ends = [(seconds[0], first), (seconds[seconds.len() - 1], last)];
         assert!(ends.iter().all(|(told, ms)| ms.abs_diff(told * 1_000) <= 500), "{row:?}");
-
-        let failed = own.iter().filter(|it| !it.has_succeeded).count() as u64;
-        let mut expected = Vec::from_iter((failed > 0).then_some(failed));
-        if let Some(ms) = own.iter().filter_map(|it| it.response_ms()).max() {
-            let tenths = (1..).find(|it| it * 100 >= ms).unwrap();
-            expected.extend([tenths / 10, tenths % 10]);
-        }
-        assert_eq!(numbers(&row.text), expected, "{row:?}");
-        let end_ms = own.iter().filter_map(|it| it.end_ms).max().unwrap();
-        self.past.assert_true(row.reason.as_ref().unwrap(), (first, end_ms), run);
     }
 
-    /// The rows count every rejection after which its follower has appended entries as a follower.
+    /// The rows count every rejection after which its follower has persisted the committed entries.
     fn check_rejections(run: &Timeline, history: &History) {
         let view = history.view(run, Locale::EN, Depth::Etcd);
         let mut told = 0;
@@ -274,9 +240,11 @@ impl Record {
                     Event::Node(NodeEvent::RoleChanged { node, to: StateType::Leader, .. }) => {
                         open.remove(&node);
                     }
-                    Event::Log(LogEvent::Appended { node, last, .. })
-                        if last >= leaders_commit(&past) =>
-                    {
+                    Event::Node(NodeEvent::StageDone {
+                        node,
+                        stage: HostStage::WalSync,
+                        ref work,
+                    }) if work.entries.is_some_and(|(_, last)| last >= leaders_commit(&past)) => {
                         ended += open.remove(&node).unwrap_or(0);
                     }
                     _ => {}
@@ -288,7 +256,7 @@ impl Record {
     }
 
     /// A cause can be that of any write of the last two seconds.
-    fn check_state(&self, run: &Timeline, history: &History) {
+    fn check_state(&self, run: &Timeline, history: &History, steps: &words::Record) {
         let (now, nodes, cuts) = (run.lab().now_ms(), run.lab().node_summaries(), run.lab().cuts());
         let state = history.view(run, Locale::EN, Depth::Etcd).load_state();
         assert_eq!(state.is_some(), self.rate_at(now) > 0);
@@ -306,9 +274,6 @@ impl Record {
             ("Nothing commits until a leader is elected.", _) => {
                 nodes.iter().all(|it| it.role != StateType::Leader)
             }
-            ("Writes wait, because no node can reach a working quorum.", _) => {
-                !nodes.iter().any(|it| has_majority(it.id))
-            }
             ("n is the leader, and has a quorum for the writes.", &[id]) => leads(id),
             ("Writes commit, with n as the leader.", &[id]) => {
                 leads(id) && recent().any(|it| it.has_succeeded)
@@ -318,8 +283,8 @@ impl Record {
                 &[own, id],
             ) => leads(id) && !talks(own, id),
             (shape, _) => {
-                self.past.assert_true(&text, (now.saturating_sub(2_200), now), run);
-                is_slow || !shape.starts_with("Writes wait for")
+                words::has_held(steps, &text, run.position(), 2_200)
+                    && (is_slow || !shape.starts_with("Writes wait for"))
             }
         };
         assert!(is_true, "{text} at step {} of\n{}", run.position(), script::write(run));

@@ -1,10 +1,11 @@
 //! The cause of a bad period is the fault that has done the harm, whatever else has happened.
 
-use crate::{history, play, rows};
+use crate::{history, play, rows, runs_in, words};
 use ::history::RowKind;
 use cluster::prng::Prng;
 use i18n::Locale;
 use narration::format::Depth;
+use sentences::speaker::Speaker;
 use test_support::sweep;
 
 /// In these scripts, `L` leads five nodes, and `A`, `B`, `C` and `D` follow.
@@ -23,34 +24,41 @@ const fn harm(client: char, fault: &'static str, cause: &'static str) -> Harm {
 }
 
 const HARMS: [Harm; 19] = [
-    harm('L', "set fsync=300ms node=L", "the slow disk of nL, the leader"),
-    harm('A', "set fsync=300ms node=L", "the slow disk of nL, the leader"),
-    harm('A', "set fsync=400ms node=A", "the slow disk of nA."),
+    harm('L', "set fsync=300ms node=L", "the slow disk of the leader nL"),
+    harm('A', "set fsync=300ms node=L", "the slow disk of the leader nL"),
+    harm('A', "set fsync=400ms node=A", "the slow disk of nA. The commit does not need nA’s copy"),
     Harm {
         rules_out: "fsync",
         ..harm(
             'L',
             "set fsync=600ms node=A; set fsync=600ms node=B; set fsync=600ms node=C",
-            "the slow disks of ABC",
+            "the slow disks of ABC. The quorum needs one of ABC.",
         )
     },
     harm('A', "link A->L delay=600ms", "slow messages on nA→nL"),
     harm('A', "link L->A delay=600ms", "slow messages on nL→nA"),
-    harm('A', "link A->L loss=50%", "Messages are lost on nA→nL"),
+    harm('A', "link A->L loss=50%", "messages that are lost on nA→nL"),
     harm('L', "inflight=1 max-size-per-msg=0", "the full window of nL"),
     harm('A', "crash L", "The leader nL has crashed"),
-    harm('A', "pause L", "The leader nL is paused"),
-    harm('A', "stall-disk L on", "the stalled disk of nL"),
+    harm('A', "pause L", "The leader nL cannot commit, because nL is paused."),
+    harm('A', "stall-disk L on", "because the disk of nL is stalled."),
     harm(
         'L',
         "isolate C; run 3s; link C->L whole; link L->C whole",
         "nC has returned with a later term",
     ),
-    harm('L', "cut A->L; cut B->L; cut C->L; cut D->L", "The leader nL hears from no other node"),
-    harm('L', "partition (L,D) (A,B,C)", "The partition leaves the leader nL without a quorum"),
+    Harm {
+        rules_out: "crash pause stall",
+        ..harm('L', "cut A->L; cut B->L; cut C->L", "→nL are blocked.")
+    },
+    harm('L', "partition (L,D) (A,B,C)", "because the network is partitioned."),
     Harm {
         rules_out: "crash pause",
-        ..harm('L', "crash A; crash B; crash C", "The leader nL has no quorum, because ABC are")
+        ..harm(
+            'L',
+            "crash A; crash B; crash C",
+            "No node can reach a quorum, because ABC are down.",
+        )
     },
     harm('L', "transfer-leadership from=L to=A", "during the transfer to nA"),
     harm('A', "pause A", "The client’s node, nA, is paused"),
@@ -128,6 +136,22 @@ fn a_period_names_the_harmful_fault_and_neither_of_two_harmless_ones() {
 }
 
 #[test]
+fn known_periods_have_their_whole_cause_and_agree_with_the_figures() {
+    let told = runs_in("periods").into_iter().map(|(name, run)| {
+        words::assert_true(&name, &words::Record::of(&run, Depth::Etcd), &run, words::Texts::Rows);
+        let history = history(&run, Depth::Etcd);
+        let (view, measurements) =
+            (history.view(&run, Locale::EN, Depth::Etcd), &history.measurements);
+        let speaker = Speaker::new(run.lab(), Locale::EN, Depth::Etcd);
+        let labels = Vec::from_iter(measurements.periods.all().map(|it| it.label(&speaker)));
+        let figures = measurements.figures((0, u64::MAX)).line(Locale::EN);
+        let (rows, result) = (rows(&history, &run, Locale::EN), view.result_line());
+        format!("# {name}\n{rows}Labels: {labels:?}\n{figures}\n{result}\n")
+    });
+    expect_test::expect_file!["../periods.txt"].assert_eq(&Vec::from_iter(told).join("\n"));
+}
+
+#[test]
 fn what_harms_no_client_has_a_row_and_a_reason_too() {
     let scripts = [
         "nodes=3\ncampaign 1\nrun until quiet\ncrash 3\nload 10/s\ntransfer-leadership from=1 to=3\nrun 2s",
@@ -152,7 +176,7 @@ fn what_harms_no_client_has_a_row_and_a_reason_too() {
         94 Crash n3 [n3’s committed falls from 1 to 0, because the newer value was not fsynced.]
         95 Send 10 writes a second to n1
         333 Restart n3
-        4410 n1 sends another snapshot to n3 [n1 had compacted the next entries while the previous snapshot was on its way, so n3 cannot catch up at this rate.]
+        4410 n1 sends another snapshot to n3 [n1 had compacted the next entries while the previous snapshot was on its way, so n3 needs another snapshot.]
         4417 n3 installs the snapshot at index 4 (term 1), which replaces its log
 
         1 Time out n3

@@ -30,7 +30,7 @@ pub(super) fn of_step(run: &Record, at: usize) -> Vec<&'static str> {
     }));
     for (seen, name) in run.commits.iter().filter(|(it, _)| it.step == at) {
         let is_first = run.writes.get(name).is_some_and(|it| it.commits[0].index == seen.index);
-        if run.writes.contains_key(name)
+        if run.writes.get(name).is_some_and(|it| !it.is_steady())
             && !name.starts_with("the membership")
             && run.depth == Depth::Etcd
         {
@@ -43,7 +43,9 @@ pub(super) fn of_step(run: &Record, at: usize) -> Vec<&'static str> {
     let is_action = match step.input {
         Input::Next
         | Input::SetClock { .. }
-        | Input::Node(_, NodeInput::Tick | NodeInput::Stage) => false,
+        | Input::Node(_, NodeInput::Tick | NodeInput::Stage | NodeInput::ThreadStage { .. }) => {
+            false
+        }
         Input::Message(_, MessageInput::Deliver) => step.cluster.config().clock,
         _ => !matches!(step.input, Input::Wait { .. }),
     };

@@ -3,14 +3,14 @@
 use super::copies::happened;
 use super::pattern::{self, Said};
 use super::record::Step;
-use cluster::event::Event::{Client, Lab, Log, Machine, Network, Node};
+use cluster::event::Event::{self, Client, Lab, Log, Machine, Network, Node};
 use cluster::event::{
     ClientEvent, LabEvent, LogEvent, MachineEvent, NetworkEvent, NodeEvent, RetryReason,
     TruncateReason, UnknownReason,
 };
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
 use cluster::kv::Reply;
-use cluster::view::{MessageView, NodeView};
+use cluster::view::{HostStage, MessageView, NodeView};
 use narration::format::Depth;
 use narration::i18n::Locale;
 use raft_core::StateType::{Follower, Leader, PreCandidate};
@@ -49,7 +49,7 @@ impl Said<'_> {
             let events = self.run.events(at);
             matches!(events.first(), Some(Network(NetworkEvent::Delivered { message }))
                 if events.iter().any(|it| matches!(it, Log(LogEvent::AppRejected { .. })))
-                    && self.changes_log(message.to)
+                    && self.gains_entries(message.to)
                     && test(&self.run.steps[..=at], message))
         })
     }
@@ -75,9 +75,10 @@ impl Said<'_> {
         })
     }
 
-    /// A row has only one step, so its actions must be simultaneous.
+    /// A row has only one step, so the cluster must do nothing between its actions.
     pub(super) fn takes_no_time(&self) -> bool {
-        self.run.steps[self.since].cluster.now_ms() == self.now().cluster.now_ms()
+        self.steps().iter().skip(1).all(|it| it.input != Input::Next)
+            && self.run.ms(self.since) == self.run.ms(self.at)
     }
 
     pub(super) fn is_network_input(&self, input: NetworkInput) -> bool {
@@ -269,42 +270,61 @@ impl Said<'_> {
         })
     }
 
-    /// Returns whether each node comes to match the leader, after this many rejections since it
-    /// last did or was the leader itself.
+    /// Returns whether each node matches the leader, and has come to do so after this many
+    /// rejections.
     pub(super) fn catches_up(&self, rejections: u64) -> bool {
         self.each_node(|id| {
-            self.at_some_step(|s| {
-                s.changes_log(id)
-                    && s.run.matches_leader(s.at, id)
-                    && s.rejections_before(id) == rejections
-            })
+            self.run.matches_leader(self.at, id)
+                && self.at_some_step(|s| s.ends_repair(id) && s.rejections_before(id) == rejections)
         })
     }
 
-    fn changes_log(&self, id: NodeId) -> bool {
+    /// Returns whether each node has every committed entry, and all of them have rejected this many
+    /// appends in the repairs that end in the steps.
+    pub(super) fn keeps_up(&self, rejections: u64) -> bool {
+        let of_node = |id: &NodeId| -> u64 {
+            let ends = (self.since..=self.at).map(|at| self.at(at)).filter(|s| s.ends_repair(*id));
+            ends.map(|s| s.rejections_before(*id)).sum()
+        };
+        self.each_node(|id| self.run.has_committed_entries(self.at, id))
+            && self.nodes[0].iter().map(of_node).sum::<u64>() == rejections
+    }
+
+    fn gains_entries(&self, id: NodeId) -> bool {
         self.now().events.iter().any(|event| match *event {
-            Log(
-                LogEvent::Appended { node, .. }
-                | LogEvent::Truncated { node, .. }
-                | LogEvent::SnapshotInstalled { node, .. },
-            )
-            | Machine(MachineEvent::Restarted { node, .. }) => node == id,
-            Node(NodeEvent::StageDone {
-                node,
-                stage: cluster::view::HostStage::Apply,
-                ref work,
-            }) => node == id && work.snapshot.is_some(),
-            Node(NodeEvent::RoleChanged { to: Leader, .. }) => true,
+            Log(LogEvent::Appended { node, .. } | LogEvent::SnapshotInstalled { node, .. }) => {
+                node == id
+            }
+            Node(NodeEvent::StageDone { node, stage, ref work }) if node == id => match stage {
+                HostStage::WalSync => work.entries.is_some(),
+                HostStage::Apply => work.snapshot.is_some(),
+                _ => false,
+            },
             _ => false,
         })
     }
 
+    /// Under steady writes, the committed entries and one of the leader's term are enough.
+    fn ends_repair(&self, id: NodeId) -> bool {
+        if !self.gains_entries(id) {
+            return false;
+        }
+        let node = self.now().node(id);
+        let is_level = match self.now().cluster.load() {
+            Some(_) => {
+                self.run.has_committed_entries(self.at, id)
+                    && self.run.newest_leader(self.at).unwrap().term == node.log.last_term
+            }
+            None => self.run.matches_leader(self.at, id),
+        };
+        is_level && node.log.machine >= node.log.snapshot.0
+    }
+
+    /// Counts a node's rejections since its last repair, or since it was the leader itself.
     fn rejections_before(&self, id: NodeId) -> u64 {
         let was_level = |at: &usize| {
-            let node = self.run.steps[*at].node(id);
-            let is_installed = node.log.machine >= node.log.snapshot.0;
-            node.role == Leader
-                || is_installed && self.at(*at).changes_log(id) && self.run.matches_leader(*at, id)
+            let is_elected = |it: &Event| matches!(it, Node(NodeEvent::RoleChanged { node, to: Leader, .. }) if *node == id);
+            self.run.events(*at).iter().any(is_elected) || self.at(*at).ends_repair(id)
         };
         let since = (0..self.at).rfind(was_level).map_or(0, |it| it + 1);
         let events = Said { since, ..self.clone() }.events();
@@ -313,6 +333,40 @@ impl Said<'_> {
                 |it| matches!(it, Log(LogEvent::AppRejected { follower, .. }) if *follower == id),
             )
             .count() as u64
+    }
+
+    /// Returns whether a node has not acknowledged an entry that was committed a second ago.
+    pub(super) fn falls_behind(&self) -> bool {
+        let is_old = |at: &usize| self.run.ms(*at) + 1_000 <= self.run.ms(self.at);
+        let earlier = &self.run.steps[(0..self.at).rfind(is_old).unwrap_or(0)];
+        self.run.newest_leader(self.at).is_some_and(|leader| {
+            let committed = earlier.node(leader.id).log.committed;
+            leader.progress.iter().any(|it| it.follower == self.node(0) && it.matched < committed)
+        })
+    }
+
+    /// Returns the index of each snapshot that a leader has sent to a node in its term so far, with
+    /// its step.
+    pub(super) fn snapshots(&self, leader: NodeId, node: NodeId) -> Vec<(usize, u64)> {
+        let way = (leader, node, self.now().node(leader).term);
+        let index = |event: &Event| match event {
+            Network(NetworkEvent::Sent { message: it }) if (it.from, it.to, it.term) == way => {
+                Some(it.text.message().snapshot.as_ref()?.metadata.index)
+            }
+            _ => None,
+        };
+        let of_step = |at| self.run.events(at).iter().filter_map(index).map(move |it| (at, it));
+        (0..=self.at).flat_map(of_step).collect()
+    }
+
+    /// Returns whether the node had the previous snapshot when the last step sent it another.
+    pub(super) fn had_previous_snapshot(&self, node: NodeId) -> Option<bool> {
+        let leader = self.now().nodes.iter().find_map(|it| {
+            Some(self.snapshots(it.id, node))
+                .filter(|it| it.last().is_some_and(|it| it.0 == self.at))
+        })?;
+        let [.., (_, previous), _] = leader[..] else { return None };
+        Some(self.now().node(node).log.committed >= previous)
     }
 
     /// Reads the lists of nodes in the description of the latest configuration.

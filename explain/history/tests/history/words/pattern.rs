@@ -153,7 +153,7 @@ fn names(text: &str, run: &Record) -> Option<Names> {
     };
     let mut listed = match list.split_once(" to ") {
         Some((first, last)) => range(first, last)?,
-        None => list.split(", ").map(str::to_owned).collect(),
+        None => split_outside_quotes(list),
     };
     if !listed.iter().all(|it| run.writes.contains_key(it)) {
         return None;
@@ -161,6 +161,18 @@ fn names(text: &str, run: &Record) -> Option<Names> {
     let count = listed.len() + others;
     listed.extend((others > 0).then(|| OTHERS.to_owned()));
     Some(Names { listed, count })
+}
+
+/// A membership change has commas of its own.
+fn split_outside_quotes(list: &str) -> Vec<String> {
+    let mut names: Vec<String> = Vec::new();
+    for part in list.split(", ") {
+        match names.last_mut().filter(|it| it.contains('“') && !it.ends_with('”')) {
+            Some(open) => *open += &format!(", {part}"),
+            None => names.push(part.to_owned()),
+        }
+    }
+    names
 }
 
 fn range(first: &str, last: &str) -> Option<Vec<String>> {

@@ -12,7 +12,7 @@ use raft_core::{ConfChangeType, ConfChangeV2, ConfState, Entry, Index, NodeId, S
 use std::collections::BTreeMap;
 use timeline::Timeline;
 
-pub(super) struct Step {
+pub(crate) struct Step {
     pub input: Input,
     pub events: Vec<Event>,
     pub cluster: Cluster,
@@ -21,7 +21,7 @@ pub(super) struct Step {
 
 /// An entry of a write, on one node at one step.
 #[derive(Clone, Copy)]
-pub(super) struct Sighting {
+pub(crate) struct Sighting {
     pub step: usize,
     pub node: NodeId,
     pub index: Index,
@@ -29,17 +29,25 @@ pub(super) struct Sighting {
 }
 
 #[derive(Default)]
-pub(super) struct Write {
+pub(crate) struct Write {
     pub request: Option<RequestId>,
     /// The step and the node of each attempt.
     pub attempts: Vec<(usize, NodeId)>,
     pub appends: Vec<Sighting>,
     /// The first commit of each of its entries.
     pub commits: Vec<Sighting>,
+    /// The step in which its client has stopped waiting, and whether it has succeeded.
+    pub end: Option<(usize, bool)>,
+}
+
+impl Write {
+    pub(super) fn is_steady(&self) -> bool {
+        self.request.is_some_and(|it| it.is_steady_write())
+    }
 }
 
 #[derive(Default)]
-pub(super) struct Record {
+pub(crate) struct Record {
     pub depth: Depth,
     /// Step 0 is the initial state.
     pub steps: Vec<Step>,
@@ -58,12 +66,14 @@ pub(super) struct Record {
     pub vanished: BTreeMap<String, usize>,
 }
 
-fn change_name(change: &ConfChangeV2) -> String {
-    let what = change.changes.first().map(|it| match it.change_type {
+pub(super) fn change_name(change: &ConfChangeV2) -> String {
+    let parts = change.changes.iter().map(|it| match it.change_type {
         ConfChangeType::ConfChangeRemoveNode => format!("remove n{}", it.node_id),
         ConfChangeType::ConfChangeAddLearnerNode => format!("make n{} a learner", it.node_id),
-        _ => format!("make n{} a voter", it.node_id),
+        ConfChangeType::ConfChangeAddNode => format!("make n{} a voter", it.node_id),
+        ConfChangeType::ConfChangeUpdateNode => format!("update n{}", it.node_id),
     });
+    let what = parts.reduce(|list, part| format!("{list}, {part}"));
     format!(
         "the membership change “{}”",
         what.as_deref().unwrap_or("leave the joint configuration")
@@ -78,7 +88,7 @@ pub(super) fn name_of(entry: &Entry) -> String {
 }
 
 impl Record {
-    pub(super) fn of(run: &Timeline, depth: Depth) -> Self {
+    pub(crate) fn of(run: &Timeline, depth: Depth) -> Self {
         let mut cluster = run.origin().cluster().unwrap().clone();
         let mut record = Record { depth, ..Record::default() };
         record.add(Input::Next, Vec::new(), &cluster);
@@ -158,7 +168,11 @@ impl Record {
             })
         };
         match event {
-            Event::Client(ClientEvent::RequestSent { request, text, .. }) => {
+            Event::Client(ClientEvent::RequestSent { request, text, node }) => {
+                if request.is_steady_write() {
+                    let write = Write { attempts: vec![(step, *node)], ..Write::default() };
+                    self.writes.insert(text.to_string(), write);
+                }
                 if let Some(write) = self.writes.get_mut(&**text) {
                     write.request = Some(*request);
                 }
@@ -166,6 +180,15 @@ impl Record {
             Event::Client(ClientEvent::RequestRetried { node, text, .. }) => {
                 if let Some(write) = self.writes.get_mut(&**text) {
                     write.attempts.push((step, *node));
+                }
+            }
+            Event::Client(
+                end @ (ClientEvent::RequestAnswered { text, .. }
+                | ClientEvent::RequestFailed { text, .. }
+                | ClientEvent::RequestUnknown { text, .. }),
+            ) => {
+                if let Some(write) = self.writes.get_mut(&**text) {
+                    write.end = Some((step, matches!(end, ClientEvent::RequestAnswered { .. })));
                 }
             }
             Event::Lab(LabEvent::RuleSet { on: false, .. } | LabEvent::Violated { .. })
@@ -224,15 +247,39 @@ impl Record {
         nodes.iter().rfind(|it| it.up && it.role == StateType::Leader && it.term == term)
     }
 
-    /// Returns whether a follower's log ends like that of the newest leader.
+    /// Returns whether the log on a running follower's disk ends like that of the newest leader.
     pub(super) fn matches_leader(&self, step: usize, node: NodeId) -> bool {
         let own = self.steps[step].node(node);
         self.newest_leader(step).is_some_and(|leader| {
             own.up
                 && leader.id != node
                 && own.log.last == leader.log.last
-                && own.log.last_term == leader.log.last_term
+                && self.steps[step].has_synced(node, leader.log.last, leader.log.last_term)
         })
+    }
+
+    /// Returns whether a running follower's disk has all that the newest leader has committed.
+    pub(super) fn has_committed_entries(&self, at: usize, node: NodeId) -> bool {
+        let (step, own) = (&self.steps[at], self.steps[at].node(node));
+        self.newest_leader(at).is_some_and(|leader| {
+            let index = leader.log.committed;
+            let term = step.cluster.entry(leader.id, index).map(|it| it.term);
+            let term = term.unwrap_or(leader.log.snapshot.1);
+            own.up && leader.id != node && step.has_synced(node, index, term)
+        })
+    }
+
+    /// Returns whether a node that can respond to the newest leader is in a later term.
+    pub(super) fn has_rival(&self, at: usize) -> bool {
+        let step = &self.steps[at];
+        self.newest_leader(at).is_none_or(|leader| {
+            let responds = |it: &NodeView| it.up && !it.paused && step.delivers(it.id, leader.id);
+            step.nodes.iter().any(|it| it.term > leader.term && responds(it))
+        })
+    }
+
+    pub(super) fn ms(&self, step: usize) -> u64 {
+        self.steps[step].cluster.now_ms()
     }
 }
 
@@ -282,6 +329,15 @@ impl Step {
         })
     }
 
+    /// Unlike [`disk_holders`](Self::disk_holders), this leaves out a snapshot in memory.
+    fn has_synced(&self, id: NodeId, index: Index, term: Term) -> bool {
+        let node = self.node(id);
+        match self.cluster.synced_entry(id, index) {
+            Some(entry) => entry.term == term,
+            None => index <= node.host.wal_synced,
+        }
+    }
+
     pub(super) fn is_on_majority(&self, seen: &Sighting) -> bool {
         let holders = self.disk_holders(seen.index, seen.term);
         self.nodes.iter().any(|node| is_majority(&node.config, &holders))
@@ -314,7 +370,7 @@ impl Step {
     }
 }
 
-fn is_majority(config: &ConfState, nodes: &[NodeId]) -> bool {
+pub(super) fn is_majority(config: &ConfState, nodes: &[NodeId]) -> bool {
     let halves = [&config.voters, &config.voters_outgoing];
     !config.voters.is_empty()
         && halves.iter().filter(|it| !it.is_empty()).all(|voters| {

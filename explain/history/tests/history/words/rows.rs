@@ -2,7 +2,7 @@
 
 use super::copies::happened;
 use super::facts::{is_earlier_append, is_on_way_of, is_read};
-use super::pattern::Rules;
+use super::pattern::{self, Rules};
 use cluster::event::Event::{self, Client, Lab, Log, Machine, Network, Node};
 use cluster::event::{
     ClientEvent, LabEvent, LogEvent, MachineEvent, NetworkEvent, NodeEvent, RetryReason,
@@ -15,7 +15,8 @@ use std::collections::BTreeSet;
 #[rustfmt::skip]
 pub(super) const RULES: Rules = &[
     // Actions.
-    ("Propose {w} to {n}", |s| s.each(|it| s.has_attempt(it, 0..1))),
+    ("Propose {w} to {n}", |s| s.takes_no_time() && s.each(|it| s.has_attempt(it, 0..1))),
+    ("Send {#} write a second to {n}", |s| s.now().input.is_load() && s.now().cluster.load() == Some((s.numbers[0], s.node(0)))),
     ("Send {t} to {n}", |s| happened!(s, Client(ClientEvent::RequestSent { node, text, .. })
         if *node == s.node(0) && is_read(text, &s.texts[0]))),
     ("Crash {n}", |s| s.acts(&NodeInput::Crash)),
@@ -31,18 +32,21 @@ pub(super) const RULES: Rules = &[
         Network(NetworkEvent::Isolated { node }) => Some(*node),
         _ => None,
     })),
-    ("Partition {n} | {n}", |s| s.is_network_input(NetworkInput::Partition { groups: s.nodes.clone() })),
+    ("Partition {t}", |s| {
+        let groups = s.texts[0].split(" | ").map(pattern::nodes).collect::<Option<_>>();
+        groups.is_some_and(|groups| s.is_network_input(NetworkInput::Partition { groups }))
+    }),
     ("Heal the network", |s| s.is_network_input(NetworkInput::Heal)),
     ("The link from {n} to {n} is cut", |s| s.is_network_input(NetworkInput::Cut { from: s.node(0), to: s.node(1) })),
     ("The link from {n} to {n} is restored", |s| s.is_network_input(NetworkInput::Uncut { from: s.node(0), to: s.node(1) })),
     ("The link from {n} to {n} now holds all new message", |s| {
         s.is_network_input(NetworkInput::HoldLink { from: s.node(0), to: s.node(1), on: true })
     }),
-    ("The link from {n} to {n} has new settings: loss {#}%", |s| {
-        matches!(&s.now().input, Input::Set(Setting::Link { link, settings })
-            if *link == Some((s.node(0), s.node(1))) && settings.loss == Some(10 * s.numbers[0] as u16))
+    ("The link from {n} to {n} no longer holds message", |s| {
+        s.is_network_input(NetworkInput::HoldLink { from: s.node(0), to: s.node(1), on: false })
     }),
-    ("All links has new settings: {t}", |s| matches!(s.now().input, Input::Set(Setting::Link { link: None, .. }))),
+    ("The link from {n} to {n} has new settings: {t}", |s| s.sets_link(Some((s.node(0), s.node(1))))),
+    ("All links has new settings: {t}", |s| s.sets_link(None)),
     ("Cut {#} links", |s| {
         let cut = s.events().filter(|it| matches!(it, Network(NetworkEvent::LinkCut { .. })));
         s.takes_no_time() && cut.count() as u64 == s.numbers[0]
@@ -74,10 +78,19 @@ pub(super) const RULES: Rules = &[
     ("Modified Raft: the rule {t} is off", |s| {
         matches!(s.now().input, Input::Set(Setting::Rule { rule, on: false }) if rule.name() == s.texts[0])
     }),
-    ("Setting changed, from now on: Fsync latency of {n}: {#} ms", |s| {
-        s.now().input == Input::Set(Setting::Fsync { node: Some(s.node(0)), ms: (s.numbers[0], s.numbers[0]) })
+    ("Setting changed, {t}: {t}", |s| s.changes_setting()),
+    ("The probe strategy is now: {t}", |s| s.changes_probe()),
+    ("Stop the steady write", |s| s.now().input.is_load() && s.now().cluster.load().is_none()),
+    ("{t} from {n} to {n} is delayed by {#} ms", |s| s.handles_message(MessageInput::Delay { ms: s.numbers[0] })),
+    ("{n} is set to crash right after it next {t}", |s| s.arms_crash(true)),
+    ("{n} is no longer set to crash after it {t}", |s| s.arms_crash(false)),
+    ("{n} is asked to forget its leader", |s| s.now().input == Input::Node(s.node(0), NodeInput::ForgetLeader)),
+    ("The transport reports to {n} that {n} is unreachable", |s| {
+        s.now().input == Input::Node(s.node(0), NodeInput::ReportUnreachable { peer: s.node(1) })
     }),
-    ("Setting changed, {t}: MaxSizePerMsg: {#}", |s| s.now().input == Input::Set(Setting::MaxSizePerMsg(s.numbers[0]))),
+    ("{n} starts with a empty disk. Only a membership change can make it a member", |s| {
+        s.now().input == Input::AddNode && s.now().cluster.node_count() == s.node(0)
+    }),
     ("The client timeout is now {#} ms, and the retry limit is {#}", |s| {
         s.now().cluster.retry_policy() == (s.numbers[0], s.numbers[1] as u32)
     }),
@@ -140,11 +153,12 @@ pub(super) const RULES: Rules = &[
     // Logs.
     ("{n} loses {w} before the fsync", |s| s.each(|it| s.removes(s.node(0), it, true))),
     ("{n} discards {w}", |s| s.discards_writes()),
-    ("{n} discards {w} and catches up", |s| s.discards_writes() && s.catches_up(0)),
-    ("{n} discards {w} and catches up after {#} rejection", |s| s.discards_writes() && s.catches_up(s.numbers[0])),
-    ("{n} discards entry {t} and catches up", |s| s.discards_entries() && s.catches_up(0)),
-    ("{n} discards entry {t} and catches up after {#} rejection", |s| s.discards_entries() && s.catches_up(s.numbers[0])),
     ("{n} discards entry {t}", |s| s.discards_entries()),
+    ("{n} has every committed entry", |s| s.keeps_up(0)),
+    ("{n} has every committed entry, after {#} rejection", |s| s.keeps_up(s.numbers[0])),
+    ("{n} falls behind", |s| s.falls_behind()),
+    ("{n} sends another snapshot to {n}", |s| s.since == s.at && s.had_previous_snapshot(s.node(1)).is_some()),
+    ("{n} sends more snapshots to {n}", |s| s.since < s.at && s.had_previous_snapshot(s.node(1)).is_some()),
     ("{n} catches up", |s| s.catches_up(0)),
     ("{n} catches up after {#} rejection", |s| s.catches_up(s.numbers[0])),
     ("{n} installs the snapshot at index {#} (term {#}), which replaces its log", |s| {
@@ -183,6 +197,12 @@ pub(super) const REASONS: Rules = &[
         });
         old.term < s.numbers[0] && delivered.chain(inbox).any(|it| (it.from, it.to, it.term) == (s.node(0), old.id, s.numbers[0]))
     })),
+    ("The previous snapshot had not reached {n}", |s| s.had_previous_snapshot(s.node(0)) == Some(false)),
+    ("{n} had compacted the next entry while the previous snapshot was on its way, so {n} needs another snapshot", |s| {
+        s.had_previous_snapshot(s.node(1)) == Some(true)
+            && s.snapshots(s.node(0), s.node(1)).iter().rev().nth(1).is_some_and(|it| it.1 + 1 < s.now().node(s.node(0)).log.first)
+    }),
+    ("Its replication waits for {t}", |s| s.looking_back(2_500).has_waits()),
     ("{n} was down", |s| s.transfer_has_timed_out() && !s.now().node(s.node(0)).up),
     ("{n} had not taken over within a election timeout", |s| s.transfer_has_timed_out()),
     ("It had not heard from a quorum for a election timeout", |s| s.deposed().any(|old| {

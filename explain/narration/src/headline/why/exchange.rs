@@ -1,7 +1,7 @@
 //! Follows the message that a node is waiting for, and names the last thing that has happened to it
 //! or to the request for it.
 
-use super::wait::{Request, Wait};
+use super::wait::Answer;
 use super::{Ending, Step};
 use crate::arg::Arg::{Localized, Snapshot};
 use crate::draft::Draft;
@@ -10,13 +10,13 @@ use crate::fact::{self, Fact, kind, typed_args};
 use crate::headline::vocabulary;
 use crate::step_context::StepContext;
 use cluster::event::{Event, NetworkEvent};
-use cluster::rule::Rule;
-use cluster::view::{Durability, MessageView, NodeView};
+use cluster::view::{MessageView, NodeView};
 use i18n::keys::*;
 use raft_core::MessageType::{self, *};
 use raft_core::{Index, NodeId};
 use status::Status;
-use status::exchange::{Place, snapshot_index};
+use status::exchange::{Place, reaches, snapshot_index};
+use status::wait::{Awaited, Leg, Wait};
 use timeline::lab::Lab;
 use timeline::{Flight, Timeline};
 
@@ -30,6 +30,8 @@ struct Exchange<'a> {
     wait: &'a Wait,
     node: NodeId,
     peer: NodeId,
+    /// The messages in progress from these two nodes.
+    messages: &'a [(Place, MessageView)],
     findings: &'a mut Findings,
 }
 
@@ -45,30 +47,37 @@ struct Findings {
     requests: Vec<MessageType>,
 }
 
-/// Adds to the draft of `wait` where the messages in progress are. Returns it with the endings of
+/// Adds to the draft of an answer where the messages in progress are. Returns it with the endings of
 /// the other exchanges.
 pub(super) fn follow(
     step: &StepContext,
     timeline: &Timeline,
     node: &NodeView,
-    wait: Wait,
+    Answer { draft, wait }: Answer,
 ) -> (Draft, Vec<Ending>) {
+    let draft = draft.reason_if(node.paused, TOLD_WAITS_PAUSED);
+    let Some(wait) = &wait else { return (draft, Vec::new()) };
     let mut findings = Findings::default();
     for &peer in &wait.missing {
-        Exchange { step, timeline, wait: &wait, node: node.id, peer, findings: &mut findings }
-            .follow();
+        let (messages, findings) = (&step.messages_in_progress(&[node.id, peer]), &mut findings);
+        Exchange { step, timeline, wait, node: node.id, peer, messages, findings }.follow();
     }
-    let usual = wait.request.map_or(MsgHeartbeat, |it| it.kinds[0]);
+    let usual = wait.awaited.request_kinds().first().copied().unwrap_or(MsgHeartbeat);
     let kind = findings.requests.first().copied().unwrap_or(usual);
     let message = if findings.requests.iter().all(|it| *it == kind) {
         vocabulary::message_name(step, kind)
     } else {
         Localized(TOLD_MESSAGE_ORDER)
     };
-    let awaited = if findings.has_other_response { WORD_A_RESPONSE } else { wait.awaited };
+    let awaited = match wait.awaited {
+        _ if findings.has_other_response => WORD_A_RESPONSE,
+        Awaited::Acknowledgement(_) => WORD_AN_ACKNOWLEDGEMENT,
+        Awaited::Commit { .. } => WORD_THE_COMMIT,
+        Awaited::Campaign | Awaited::LaterTerm => WORD_A_LATER_MESSAGE,
+        _ => WORD_A_RESPONSE,
+    };
     let awaited = findings.snapshot.map_or(Localized(awaited), Snapshot);
-    let args = typed_args![missing = wait.missing, message, awaited];
-    let mut draft = wait.draft.with_args(args).reason_if(node.paused, TOLD_WAITS_PAUSED);
+    let mut draft = draft.with_args(typed_args![missing = wait.missing.clone(), message, awaited]);
     for ((sentence, fact), nodes) in findings.groups {
         draft = draft.with_args(&[fact.with(nodes)]).reason(sentence);
     }
@@ -78,29 +87,21 @@ pub(super) fn follow(
 impl Exchange<'_> {
     /// A message in progress can still end the wait, so it comes before any that has ended.
     fn follow(&mut self) {
-        if self.peer == self.node {
-            self.add(self.peer, (TOLD_OBSTACLE_OWN_WRITE, fact::writing));
-            return self.add_standstill(self.peer);
-        }
-        let responses = in_progress(self.step, self.peer, self.node);
-        let helpful = responses.iter().filter(|it| (self.wait.helps)(&it.1));
-        // Of two messages in one place, the response to the request says more than a heartbeat's.
-        let distance = |(place, it): &&(Place, MessageView)| {
-            let is_blocked = *place == Place::Sender && self.waits_for_fsync(it);
-            (*place, is_blocked || it.held, !self.wait.kinds.contains(&it.kind))
-        };
-        if let Some((place, response)) = helpful.min_by_key(distance) {
-            return self.add_response(*place, response);
-        }
-        match &self.wait.request {
-            Some(request) => self.follow_request(request),
-            None => self.follow_announcement(),
+        match self.wait.leg(self.peer, self.messages) {
+            Some(Leg::OwnWrite) => {
+                self.add(self.peer, (TOLD_OBSTACLE_OWN_WRITE, fact::writing));
+                self.add_standstill(self.peer);
+            }
+            Some(Leg::Response(place, response)) => self.add_response(place, response),
+            Some(Leg::Request(place, request)) => self.add_request(place, request),
+            None if self.wait.awaited.request_kinds().is_empty() => self.follow_announcement(),
+            None => self.follow_request(),
         }
     }
 
     /// Follows a message that its sender sends unasked, such as a heartbeat.
     fn follow_announcement(&mut self) {
-        let latest = self.flights(self.peer, self.node, self.wait.kinds).next();
+        let latest = self.flights(self.peer, self.node, self.wait.awaited.kinds()).next();
         match latest.and_then(|it| self.replay_end(it)).filter(Replay::is_loss) {
             Some(loss) => self.add_ending(&loss),
             None => self.add(self.peer, (TOLD_OBSTACLE_SILENT, fact::silent)),
@@ -108,29 +109,27 @@ impl Exchange<'_> {
         self.add_standstill(self.peer);
     }
 
-    fn follow_request(&mut self, request: &Request) {
-        let mut pending = in_progress(self.step, self.node, self.peer);
-        pending.retain(|(_, it)| request.kinds.contains(&it.kind) && it.term == request.term);
-        if let Some((place, message)) = pending.iter().find(|it| reaches(&it.1, request)) {
-            return self.add_request(*place, message);
-        }
-        let latest = self.flights(self.node, self.peer, request.kinds).next();
+    /// Follows the latest request, given that none in progress is enough.
+    fn follow_request(&mut self) {
+        let latest = self.flights(self.node, self.peer, self.wait.awaited.request_kinds()).next();
         let is_latest = |(place, it): &&(Place, MessageView)| {
-            *place == Place::Sender || latest.is_none_or(|flight| flight.id == it.id)
+            (it.from, it.to) == (self.node, self.peer)
+                && self.wait.is_request(it)
+                && (place.is_at_sender() || latest.is_none_or(|flight| flight.id == it.id))
         };
-        if let Some((place, message)) = pending.iter().rfind(is_latest) {
+        if let Some((place, message)) = self.messages.iter().rfind(is_latest) {
             self.add(self.peer, (TOLD_OBSTACLE_SHORT, fact::lagging));
             return self.add_request(*place, message);
         }
         let end = latest.and_then(|it| self.replay_end(it));
-        let Some(end) = end.filter(|it| it.message.term == request.term) else {
+        let Some(end) = end.filter(|it| it.message.term == self.wait.term) else {
             // A timeline can start in the middle of a run.
             if self.timeline.position() > 0 {
                 self.add(self.peer, (TOLD_OBSTACLE_UNASKED, fact::unasked));
             }
             return;
         };
-        if !reaches(&end.message, request) {
+        if !reaches(&end.message, self.wait.requested_index()) {
             self.add(self.peer, (TOLD_OBSTACLE_SHORT, fact::lagging));
         }
         if end.is_loss() { self.add_ending(&end) } else { self.follow_response(&end) }
@@ -138,21 +137,21 @@ impl Exchange<'_> {
 
     /// Follows what the peer has sent since the `delivery` of the latest request.
     fn follow_response(&mut self, delivery: &Replay) {
-        let kinds = self.wait.kinds;
-        let is_response = |it: &MessageView| it.to == self.node && kinds.contains(&it.kind);
+        let kinds = self.wait.awaited.kinds();
+        let is_response = |it: &MessageView| {
+            (it.from, it.to) == (self.peer, self.node) && kinds.contains(&it.kind)
+        };
         let sent = self.flights(self.peer, self.node, kinds).next();
         let sent = sent.filter(|it| it.sent >= delivery.position);
         let is_latest = |(place, it): &&(Place, MessageView)| {
-            is_response(it) && (*place == Place::Sender || sent.is_some_and(|to| to.id == it.id))
+            is_response(it) && (place.is_at_sender() || sent.is_some_and(|to| to.id == it.id))
         };
-        if let Some((place, response)) =
-            in_progress(self.step, self.peer, self.node).iter().rfind(is_latest)
-        {
+        if let Some((place, response)) = self.messages.iter().rfind(is_latest) {
             self.findings.has_other_response = true;
             return self.add_response(*place, response);
         }
-        let own = Status::of(&delivery.after).messages_in_progress(&|from, _| from == self.peer);
-        let was_queued = own.iter().any(|(place, it)| *place == Place::Sender && is_response(it));
+        let own = Status::of(&delivery.after).messages_in_progress(&[self.peer]);
+        let was_queued = own.iter().any(|(place, it)| place.is_at_sender() && is_response(it));
         match sent.and_then(|it| self.replay_end(it)) {
             Some(end) => self.add_ending(&end),
             // Only a crash removes a message from the queue without sending it.
@@ -166,9 +165,9 @@ impl Exchange<'_> {
     fn add_response(&mut self, place: Place, response: &MessageView) {
         let obstacle = match place {
             Place::Inbox => (TOLD_OBSTACLE_INBOX, fact::arrived),
-            Place::Network if response.held => (TOLD_OBSTACLE_HELD, fact::held),
+            Place::Held => (TOLD_OBSTACLE_HELD, fact::held),
             Place::Network => (TOLD_OBSTACLE_IN_FLIGHT, fact::responding),
-            Place::Sender if self.waits_for_fsync(response) => (TOLD_OBSTACLE_FSYNC, fact::syncing),
+            Place::Fsync => (TOLD_OBSTACLE_FSYNC, fact::syncing),
             Place::Sender => (TOLD_OBSTACLE_UNSENT, fact::sending),
         };
         self.add(self.peer, obstacle);
@@ -176,7 +175,7 @@ impl Exchange<'_> {
         if response.reject {
             self.add_rejection(response);
         }
-        if place == Place::Sender {
+        if place.is_at_sender() {
             self.add_standstill(self.peer);
         }
     }
@@ -190,36 +189,37 @@ impl Exchange<'_> {
         let row = self.step.progress(self.node, self.peer);
         if row.is_some_and(|it| it.matched == response.index && it.next == it.matched + 1) {
             self.add(self.peer, (TOLD_OBSTACLE_NEXT_AT_LIMIT, fact::limited));
-        } else if self.wait.request.as_ref().is_some_and(|it| self.has_lost_entry(it)) {
+        } else if self.has_lost_entry() {
             self.add(self.peer, (TOLD_OBSTACLE_GAP, fact::with_gap));
         }
     }
 
-    /// Returns whether the peer lacks the entry that `request` is for, and a lost message had it.
-    fn has_lost_entry(&self, request: &Request) -> bool {
+    /// Returns whether the peer lacks the requested entry, and a lost message had it.
+    fn has_lost_entry(&self) -> bool {
+        let index = self.wait.requested_index();
         let carries = |it: &MessageView| {
-            (it.from, it.to, it.kind, it.term) == (self.node, self.peer, MsgApp, request.term)
-                && it.index < request.index
-                && reaches(it, request)
+            (it.from, it.to, it.kind, it.term) == (self.node, self.peer, MsgApp, self.wait.term)
+                && it.index < index
+                && reaches(it, index)
         };
         let mut losses = self.timeline.chronicle().losses_until(self.timeline.position());
-        self.step.node(self.peer).is_some_and(|it| it.log.last < request.index)
+        self.step.node(self.peer).is_some_and(|it| it.log.last < index)
             && losses.any(|it| carries(&it.message))
     }
 
     fn add_request(&mut self, place: Place, request: &MessageView) {
         let obstacle = match place {
             Place::Inbox => (TOLD_OBSTACLE_REQUEST_INBOX, fact::unread),
-            Place::Network if request.held => (TOLD_OBSTACLE_REQUEST_HELD, fact::withheld),
+            Place::Held => (TOLD_OBSTACLE_REQUEST_HELD, fact::withheld),
             Place::Network => (TOLD_OBSTACLE_REQUEST_IN_FLIGHT, fact::receiving),
-            Place::Sender => (TOLD_OBSTACLE_REQUEST_UNSENT, fact::addressed),
+            Place::Sender | Place::Fsync => (TOLD_OBSTACLE_REQUEST_UNSENT, fact::addressed),
         };
         self.findings.requests.push(request.kind);
         self.add(self.peer, obstacle);
         if self.step.node(self.peer).is_some_and(|it| !it.up) {
             self.add(self.peer, (TOLD_OBSTACLE_RECIPIENT_DOWN, fact::down));
         }
-        if place == Place::Sender {
+        if place.is_at_sender() {
             self.add_standstill(self.node);
         }
     }
@@ -251,24 +251,6 @@ impl Exchange<'_> {
         let report =
             Step { before, after, events, depth: self.step.depth }.report_about_message(*at);
         self.findings.endings.push(Ending { peer: self.peer, position: *position, report });
-    }
-
-    /// Returns whether a queued response reports something that its sender has not persisted yet.
-    fn waits_for_fsync(&self, response: &MessageView) -> bool {
-        let is_unpersisted = match response.kind {
-            MsgAppResp => {
-                let entry = self.step.entry_at(self.peer, response.index);
-                entry.is_some_and(|it| it.durability != Durability::Stored)
-            }
-            MsgVoteResp if self.step.lab.rules().holds(Rule::PersistVote) => {
-                self.step.node(self.peer).is_some_and(|voter| {
-                    let (term, vote, _) = voter.host.synced_hard_state;
-                    (term, vote) != (response.term, response.to) && term <= response.term
-                })
-            }
-            _ => false,
-        };
-        is_unpersisted && !response.reject && self.step.lab.rules().holds(Rule::PersistBeforeSend)
     }
 
     /// Iterates over the messages of some types that were sent on a link so far, the latest first.
@@ -319,14 +301,4 @@ impl Replay {
     fn is_loss(&self) -> bool {
         matches!(self.events[self.at], Event::Network(NetworkEvent::Lost { .. }))
     }
-}
-
-/// Returns whether accepting a message would give its receiver the index that `request` is for.
-fn reaches(message: &MessageView, request: &Request) -> bool {
-    status::exchange::reaches(message, request.index)
-}
-
-/// Returns the messages in progress on a link, the one that has come furthest first.
-fn in_progress(step: &StepContext, from: NodeId, to: NodeId) -> Vec<(Place, MessageView)> {
-    step.messages_in_progress(&|sender, receiver| (sender, receiver) == (from, to))
 }

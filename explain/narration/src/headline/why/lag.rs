@@ -1,7 +1,7 @@
 //! Answers "why not yet?" for a node that lags behind a commit: it has not learned of the commit,
 //! has not applied the entry, or is still the learner that the entry promotes.
 
-use super::wait::{FROM_LEADER, Wait};
+use super::wait::Answer;
 use crate::draft::Draft;
 use crate::election_wait::waits_for_disk;
 use crate::fact::typed_args;
@@ -9,12 +9,11 @@ use crate::headline::{applying, vocabulary};
 use crate::step_context::StepContext;
 use cluster::view::{HostStage, NodeView};
 use i18n::keys::*;
-use raft_core::MessageType::MsgSnap;
 use raft_core::{ConfChangeType, Index, NodeId, StateType};
 use timeline::Variable;
 
 /// Says why the commit index of a node that is not the leader is behind its log or its leader.
-pub(super) fn for_learning(step: &StepContext, node: &NodeView) -> Option<Wait> {
+pub(super) fn for_learning(step: &StepContext, node: &NodeView) -> Option<Answer> {
     let (committed, index) = (node.log.committed, node.log.committed + 1);
     let draft = |headline| {
         let args = typed_args![node = node.id, committed, index, term = node.term];
@@ -22,12 +21,12 @@ pub(super) fn for_learning(step: &StepContext, node: &NodeView) -> Option<Wait> 
     };
     let has_entry = node.up && index <= node.log.last;
     let Some(&leader) = step.leaders().first().filter(|it| it.term >= node.term) else {
-        return has_entry.then(|| Wait::without_messages(draft(TOLD_WAITS_FOR_LEADER)));
+        return has_entry.then(|| Answer::without_messages(draft(TOLD_WAITS_FOR_LEADER)));
     };
     let args = typed_args![leader = leader.id, known = leader.log.committed];
     if leader.log.committed < index {
         let draft = draft(TOLD_WAITS_FOR_LEADERS_COMMIT).with_args(args);
-        return has_entry.then(|| Wait::without_messages(draft));
+        return has_entry.then(|| Answer::without_messages(draft));
     }
     let row = step.progress(leader.id, node.id);
     let matched = row.map_or(0, |row| row.matched);
@@ -43,28 +42,18 @@ pub(super) fn for_learning(step: &StepContext, node: &NodeView) -> Option<Wait> 
         Some(_) if matched < index => TOLD_HEARTBEAT_CANNOT_TELL,
         Some(_) => TOLD_NEXT_MESSAGE_TELLS,
     };
-    let term = leader.term;
-    node.up.then(|| Wait {
+    node.up.then(|| Answer {
         draft: draft(TOLD_WAITS_TO_LEARN)
             .with_args(args)
             .with_args(typed_args![matched])
             .reason(reason),
-        missing: vec![leader.id],
-        helps: Box::new(move |it| {
-            let tells_commit = status::exchange::tells_commit(it, index);
-            // An append from before the compaction can still bring the entry.
-            let leaves_gap = is_compacted && it.index >= index;
-            it.term == term && (tells_commit && !leaves_gap || it.kind == MsgSnap)
-        }),
-        awaited: WORD_THE_COMMIT,
-        kinds: FROM_LEADER,
-        request: None,
+        wait: Some(step.wait_to_learn(node, leader, index)),
     })
 }
 
 /// Says why a node has not applied the next entry. The reasons follow the entry backward through
 /// the Ready loop.
-pub(super) fn for_apply(step: &StepContext, node: &NodeView, variable: Variable) -> Option<Wait> {
+pub(super) fn for_apply(step: &StepContext, node: &NodeView, variable: Variable) -> Option<Answer> {
     let log = node.log;
     let done = if variable == Variable::Applied { log.applied } else { log.machine };
     if !node.up || done >= log.committed {
@@ -92,11 +81,11 @@ pub(super) fn for_apply(step: &StepContext, node: &NodeView, variable: Variable)
     let applies_in_loop = node.host.threads.is_empty();
     let is_stalled = waits_for_disk(node) && (applies_in_loop || needs_disk);
     let draft = Draft::new(TOLD_WAITS_TO_APPLY, args).reason(reason);
-    Some(Wait::without_messages(draft.reason_if(is_stalled, TOLD_APPLY_STALLED)))
+    Some(Answer::without_messages(draft.reason_if(is_stalled, TOLD_APPLY_STALLED)))
 }
 
 /// Says why a learner is not a voter: it has no promotion, or has not applied that entry yet.
-pub(super) fn for_promotion(step: &StepContext, node: &NodeView) -> Option<Wait> {
+pub(super) fn for_promotion(step: &StepContext, node: &NodeView) -> Option<Answer> {
     if !node.up || !node.is_learner {
         return None;
     }
@@ -104,17 +93,17 @@ pub(super) fn for_promotion(step: &StepContext, node: &NodeView) -> Option<Wait>
     let Some(change) = logs.find_map(|owner| promotion_in(step, owner, node.id, node.log.machine))
     else {
         let draft = Draft::new(TOLD_STAYS_LEARNER, typed_args![node = node.id]);
-        return Some(Wait::without_messages(draft.reason(TOLD_LEARNER_RULE)));
+        return Some(Answer::without_messages(draft.reason(TOLD_LEARNER_RULE)));
     };
-    let wait = if change <= node.log.committed {
+    let answer = if change <= node.log.committed {
         for_apply(step, node, Variable::LastApplied)
     } else {
         for_learning(step, node)
     };
     let draft = Draft::new(TOLD_WAITS_FOR_PROMOTION, typed_args![node = node.id, change]);
-    Some(match wait {
-        Some(wait) => Wait { draft: draft.because(wait.draft), ..wait },
-        None => Wait::without_messages(draft),
+    Some(match answer {
+        Some(answer) => Answer { draft: draft.because(answer.draft), ..answer },
+        None => Answer::without_messages(draft),
     })
 }
 

@@ -1,0 +1,83 @@
+//! Why a write is slow under a leader that can commit: the slow parts, and why they are needed.
+
+use super::SLOW_MS;
+use super::faults::{Fault, Link};
+use raft_core::NodeId;
+
+/// Parts that add this much to the usual time make a write slow.
+pub(super) const ENOUGH_MS: u64 = SLOW_MS * 7 / 10;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum SlowPart {
+    /// The disk of a leader whose Ready loop waits for it.
+    LeadersDisk(NodeId),
+    Disk(NodeId),
+    /// Writes queue in the append thread of this node.
+    AppendThread(NodeId),
+    StalledDisk(NodeId),
+    Delay(Link),
+    Loss(Link),
+    /// This leader has reached its limit of unacknowledged appends.
+    Window(NodeId),
+    /// This leader can send only one entry in each of them.
+    SizeLimit(NodeId),
+    /// The leader is probing this follower, or sending it a snapshot.
+    Repair(NodeId),
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Slowness {
+    pub parts: Vec<SlowPart>,
+    /// The quorum needs one of these voters, to which the parts belong.
+    pub(super) voters: Vec<NodeId>,
+    /// The faults that have made it so.
+    pub(super) faults: Vec<Fault>,
+    /// The client's node if parts belong to it, and whether the quorum can do without it.
+    pub(super) client: Option<(NodeId, bool)>,
+}
+
+/// Some slow parts, with the time that they are likely to add to a write.
+#[derive(Clone, Default)]
+pub(super) struct Delay {
+    pub ms: u64,
+    pub slowness: Slowness,
+}
+
+impl Delay {
+    pub(super) fn of(part: SlowPart, ms: u64) -> Self {
+        Delay { ms, slowness: Slowness { parts: vec![part], ..Slowness::default() } }
+    }
+
+    /// Returns the first of some delays in a row that is enough by itself, or else the sum of as
+    /// many as it takes.
+    pub(super) fn of_path(path: &[Delay]) -> Self {
+        if let Some(enough) = path.iter().find(|it| it.ms >= ENOUGH_MS) {
+            return enough.clone();
+        }
+        let mut sum = Delay::default();
+        for delay in path {
+            if delay.ms > 0 && sum.ms < ENOUGH_MS {
+                sum.ms += delay.ms;
+                sum.slowness.add(&delay.slowness);
+            }
+        }
+        sum
+    }
+}
+
+impl Slowness {
+    pub(super) fn add(&mut self, other: &Slowness) {
+        for part in &other.parts {
+            if !self.parts.contains(part) {
+                self.parts.push(*part);
+            }
+        }
+        for fault in &other.faults {
+            if !self.faults.contains(fault) {
+                self.faults.push(fault.clone());
+            }
+        }
+        self.voters.extend(&other.voters);
+        self.client = self.client.or(other.client);
+    }
+}

@@ -1,0 +1,247 @@
+//! The faults that a period names reproduce it by themselves, and fewer do not.
+//!
+//! A run has fixed delays and at most three timed faults. A replay starts with the leader, the
+//! client's node and the members that the period has had, and is judged by its events alone.
+
+use super::oracle::numbers;
+use crate::{history, play};
+use cluster::event::{ClientEvent, Event, LogEvent, NodeEvent};
+use cluster::prng::Prng;
+use i18n::Locale;
+use narration::format::Depth;
+use raft_core::{NodeId, StateType};
+use std::collections::BTreeMap;
+use test_support::sweep;
+use timeline::Timeline;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Fault {
+    Crash(NodeId),
+    Pause(NodeId),
+    Stall(NodeId),
+    Isolation(NodeId),
+    SlowDisk(NodeId),
+    Removal(NodeId),
+    Cut(NodeId, NodeId),
+    SlowLink(NodeId, NodeId),
+}
+
+/// What a period says of the writes.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Harm {
+    /// They are slow or fail, although the leader stays.
+    UnderLeader,
+    /// The leader commits none of them for as long as it is the leader.
+    StuckLeader,
+    /// They are slow or fail in any way.
+    Any,
+    /// None succeeds any more.
+    Lasting,
+}
+
+#[derive(Debug)]
+struct Start {
+    settings: String,
+    leader: NodeId,
+    client: NodeId,
+    removed: Vec<NodeId>,
+}
+
+impl Fault {
+    fn random(rng: &mut Prng, nodes: u64) -> Self {
+        let node = rng.between((1, nodes));
+        let follower = rng.between((2, nodes));
+        let (from, to) = if rng.below(2) == 0 { (1, follower) } else { (follower, 1) };
+        match rng.below(12) {
+            0 | 1 => Fault::Crash(node),
+            2 => Fault::Pause(node),
+            3 => Fault::Stall(node),
+            4 => Fault::Isolation(node),
+            5..=7 => Fault::SlowDisk(node),
+            8 => Fault::Removal(node),
+            9 => Fault::Cut(from, to),
+            _ => Fault::SlowLink(from, to),
+        }
+    }
+
+    fn command(self, proposer: NodeId) -> String {
+        match self {
+            Fault::Crash(node) => format!("crash {node}"),
+            Fault::Pause(node) => format!("pause {node}"),
+            Fault::Stall(node) => format!("stall-disk {node} on"),
+            Fault::Isolation(node) => format!("isolate {node}"),
+            Fault::SlowDisk(node) => format!("set fsync=600ms node={node}"),
+            Fault::Removal(node) => format!("propose-conf-change {proposer} r{node}"),
+            Fault::Cut(from, to) => format!("cut {from}->{to}"),
+            Fault::SlowLink(from, to) => format!("link {from}->{to} delay=600ms"),
+        }
+    }
+
+    /// Returns whether a part of a cause, such as `n1, n2 are down`, names this fault.
+    fn is_named_by(self, clause: &str) -> bool {
+        let names = |words: &[&str], node| {
+            words.iter().any(|it| clause.contains(it)) && numbers(clause).contains(&node)
+        };
+        let names_link =
+            |words, from, to| clause.contains(words) && clause.contains(&format!("n{from}→n{to}"));
+        match self {
+            Fault::Crash(node) => names(&[" is down", " are down", "has crashed"], node),
+            Fault::Pause(node) => names(&["paused"], node),
+            Fault::Stall(node) => names(&["stalled"], node),
+            Fault::Isolation(node) => names(&["isolated", "cut off"], node),
+            Fault::SlowDisk(node) => names(&["slow disk", "append thread"], node),
+            Fault::Removal(node) => names(&["removed", "not a member"], node),
+            Fault::Cut(from, to) => {
+                names_link("blocked", from, to) || names(&["cut off"], from.max(to))
+            }
+            Fault::SlowLink(from, to) => names_link("slow messages", from, to),
+        }
+    }
+}
+
+impl Harm {
+    fn of(cause: &str) -> Self {
+        match cause {
+            _ if cause.starts_with("No node") => Harm::Lasting,
+            _ if cause.contains("cannot commit") => Harm::StuckLeader,
+            _ if cause.contains(" wait") || cause.starts_with("The client") => Harm::UnderLeader,
+            _ => Harm::Any,
+        }
+    }
+}
+
+impl Start {
+    /// Returns the start of a replay of the period that `run` is in.
+    fn resembling(&self, run: &Timeline, cause: &str, named: &[Fault], client: NodeId) -> Self {
+        let leader = match cause.split_once("The leader n").or(cause.split_once("has made n")) {
+            Some((_, rest)) => numbers(rest)[0],
+            None => leader_at(run),
+        };
+        let nodes = run.lab().node_summaries();
+        let voters = &nodes[leader as usize - 1].config.voters;
+        let is_removed =
+            |id: &NodeId| !voters.contains(id) && !named.contains(&Fault::Removal(*id));
+        let removed = Vec::from_iter(nodes.iter().map(|it| it.id).filter(is_removed));
+        let [leader, client] = match Harm::of(cause) {
+            Harm::Lasting if removed.contains(&leader) => [voters[0]; 2],
+            Harm::Lasting | Harm::StuckLeader => [leader; 2],
+            _ => [leader, client],
+        };
+        Start { settings: self.settings.clone(), leader, client, removed }
+    }
+
+    fn script(&self, commands: &str) -> String {
+        let Start { settings, leader, client, removed } = self;
+        let remove = |node| format!("propose-conf-change {leader} r{node}\nrun 500ms\n");
+        let removals = String::from_iter(removed.iter().map(remove));
+        format!(
+            "cluster {settings} delay=40ms fsync=10ms\ncampaign {leader}\nrun 500ms\n{removals}\
+             load 5/s {client}\nrun 500ms\n{commands}"
+        )
+    }
+
+    fn suffers(&self, harm: Harm, faults: &[Fault]) -> bool {
+        let commands = String::from_iter(faults.iter().map(|it| it.command(self.leader) + "\n"));
+        let seconds = if harm == Harm::Lasting { 15 } else { 5 };
+        let mut run = play(&self.script(&format!("{commands}run {seconds}s")));
+        let (end_ms, mut open) = (run.lab().now_ms(), BTreeMap::new());
+        let (mut is_harmed, mut last_success_ms) = (false, 0);
+        let settled_ms = end_ms - 1_000 * seconds + 300;
+        run.seek(0);
+        while run.position() < run.len() && run.step() {
+            let now_ms = run.lab().now_ms();
+            is_harmed |= open.values().any(|sent_ms| now_ms > sent_ms + 500);
+            for event in run.events() {
+                match *event {
+                    Event::Client(ClientEvent::RequestSent { request, .. }) => {
+                        open.insert(request, now_ms);
+                    }
+                    Event::Client(ClientEvent::RequestAnswered { request, .. }) => {
+                        open.remove(&request);
+                        last_success_ms = now_ms;
+                    }
+                    Event::Client(_) => is_harmed = true,
+                    Event::Node(NodeEvent::RoleChanged { from: StateType::Leader, .. })
+                        if matches!(harm, Harm::UnderLeader | Harm::StuckLeader) =>
+                    {
+                        return is_harmed;
+                    }
+                    Event::Log(LogEvent::Committed { node, .. })
+                        if harm == Harm::StuckLeader
+                            && node == self.leader
+                            && now_ms > settled_ms =>
+                    {
+                        return false;
+                    }
+                    _ => {}
+                }
+            }
+        }
+        if harm == Harm::Lasting { last_success_ms + 12_000 < end_ms } else { is_harmed }
+    }
+}
+
+/// Returns the latest node to have been elected up to a step.
+fn leader_at(run: &Timeline) -> NodeId {
+    let cluster = run.lab().cluster().unwrap();
+    let term = run.lab().node_summaries().iter().map(|it| it.term).max().unwrap();
+    (1..=term).rev().find_map(|it| cluster.checker().ledger().leader_of(it)).unwrap()
+}
+
+/// Returns the number of periods that it has checked.
+fn check(seed: u64) -> usize {
+    let rng = &mut Prng::stream(seed, 1);
+    let nodes = rng.between((3, 5));
+    let host = ["", "host=etcdserver", "async-writes=true"][rng.below(3) as usize];
+    let guards = ["", "prevote=true checkquorum=true"][rng.below(2) as usize];
+    let settings = format!("nodes={nodes} seed={seed} {host} {guards}");
+    let start = Start { settings, leader: 1, client: rng.between((1, nodes)), removed: Vec::new() };
+    let mut faults = Vec::new();
+    for fault in [(); 3].map(|()| Fault::random(rng, nodes)) {
+        faults.extend((!faults.contains(&fault)).then_some(fault));
+    }
+    let timed = |it: &Fault| format!("{}\nrun {}ms\n", it.command(1), rng.between((100, 2_500)));
+    let script = start.script(&(String::from_iter(faults.iter().map(timed)) + "run 3s"));
+    // Some faults exclude each other, such as the pause of a node that is down.
+    let Ok(played) = script::play(&script, &Default::default()) else { return 0 };
+    let mut run = played.timeline;
+    let history = history(&run, Depth::Etcd);
+    let view = history.view(&run, Locale::EN, Depth::Etcd);
+    let mut periods = view.rows(0..history.rows_until(run.len()), run.len());
+    periods.retain(|(_, row)| row.times.is_some());
+    for (number, (_, row)) in periods.iter().enumerate() {
+        let cause = row.reason.as_deref().unwrap();
+        let write =
+            history.measurements.writes.iter().find(|it| it.period == Some(number)).unwrap();
+        let clauses = || {
+            cause.split(". ").flat_map(|it| it.split(", because ")).flat_map(|it| it.split(" and "))
+        };
+        // Two isolated nodes of three isolate the third, so a cause can name that one.
+        let isolations = (1..=nodes).map(Fault::Isolation).filter(|_| cause.contains("isolated"));
+        let mut named = Vec::from_iter(isolations.filter(|it| !faults.contains(it)));
+        named.extend(&faults);
+        named.retain(|fault| clauses().any(|it| fault.is_named_by(it)));
+        // This does not say which link is cut.
+        if cause.contains("cut off") {
+            named.truncate(1);
+        }
+        let harm = Harm::of(cause);
+        run.seek(run.summaries().partition_point(|it| it.at_ms <= write.sent_ms + 500));
+        let replay = start.resembling(&run, cause, &named, write.node);
+        let context = format!("{cause:?} names {named:?} in\n{script}\n{replay:?}");
+        assert!(replay.suffers(harm, &named), "too few: {context}");
+        for at in 0..named.len() {
+            let fewer = [&named[..at], &named[at + 1..]].concat();
+            assert!(!replay.suffers(harm, &fewer), "{fewer:?} are enough: {context}");
+        }
+    }
+    periods.len()
+}
+
+#[test]
+fn the_faults_that_a_period_names_reproduce_it_and_no_fewer_do() {
+    let seeds = sweep::seeds(200);
+    let periods: usize = sweep::map(seeds.clone(), check).into_iter().sum();
+    println!("{periods} periods in {} runs", seeds.end);
+    assert!(2 * periods as u64 > seeds.end, "only {periods} periods");
+}
