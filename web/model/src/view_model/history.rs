@@ -76,9 +76,9 @@ pub struct RecentVm {
     pub hint: Option<String>,
 }
 
-pub(super) fn recent(scene: Scene) -> RecentVm {
+pub(crate) fn recent(scene: Scene) -> RecentVm {
     if scene.reveals_outcomes && scene.run.includes_load() {
-        let rows = scene.run.with_history(scene.depth, |history| newest_periods(scene, history));
+        let rows = scene.run.with_history(scene.depth, |history| nearby_periods(scene, history));
         let hint = rows.as_ref().map(|_| scene.text(keys::CHART_NO_PERIODS));
         return RecentVm { counts: Vec::new(), rows: rows.unwrap_or_default(), hint };
     }
@@ -93,11 +93,15 @@ pub(super) fn recent(scene: Scene) -> RecentVm {
     RecentVm { hint, ..content.unwrap_or_default() }
 }
 
-/// Like the chart, this has the whole run, so that a click on a row does not change the list.
-fn newest_periods(scene: Scene, history: &History) -> Vec<RowVm> {
+/// Lists the few periods among which the current one is, or else the newest. Like the chart, this
+/// knows the whole run, so that a click on a row does not change the list.
+fn nearby_periods(scene: Scene, history: &History) -> Vec<RowVm> {
     let (speaker, now_ms) =
         (Speaker::new(scene.lab(), scene.locale, scene.depth), scene.lab().now_ms());
     let periods = Vec::from_iter(history.measurements.periods.all());
+    // Periods can overlap, and a click on one leads to its start.
+    let current = (periods.iter().position(|it| it.start == scene.position()))
+        .or_else(|| periods.iter().rposition(|it| (it.sent.0..=it.sent.1).contains(&now_ms)));
     let row = |(number, period): (usize, &&BadPeriod)| {
         let PeriodText { times, harm, cause } = period.text(&speaker);
         RowVm {
@@ -111,11 +115,13 @@ fn newest_periods(scene: Scene, history: &History) -> Vec<RowVm> {
             text: harm,
             reason: Some(cause),
             is_action: false,
-            is_current: (period.sent.0..=period.sent.1).contains(&now_ms),
+            is_current: current == Some(number),
             is_later: false,
         }
     };
-    periods.iter().enumerate().skip(periods.len().saturating_sub(RECENT_ROWS)).map(row).collect()
+    let later_pages = current.map_or(0, |number| (periods.len() - 1 - number) / RECENT_ROWS);
+    let end = periods.len() - later_pages * RECENT_ROWS;
+    periods.iter().enumerate().take(end).skip(end.saturating_sub(RECENT_ROWS)).map(row).collect()
 }
 
 /// Builds the tab. `Tab::Clients` stands for its requests.

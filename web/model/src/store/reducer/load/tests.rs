@@ -206,6 +206,23 @@ fn the_requests_reach_back_to_the_writes_that_have_failed() {
     assert!(rows.iter().any(|it| it.fate.contains("never")), "{rows:?}");
 }
 
+#[test]
+fn the_cause_of_any_period_is_listed_at_its_start() {
+    let mut store = running();
+    store.reduce(Command::ToggleRandomFaults);
+    (0..9).for_each(|_| store.complete(Time::Skip));
+    let starts = store.run.with_whole_history(store.screen().depth(), |history| {
+        Vec::from_iter(history.measurements.periods.all().map(|it| it.start))
+    });
+    let listed = history::recent(store.scene()).rows.len();
+    assert!(starts.len() > listed, "{starts:?}");
+    for start in starts {
+        store.complete(Time::Seek(start));
+        let rows = history::recent(store.scene()).rows;
+        assert!(rows.iter().any(|it| it.is_current && it.target == start && it.reason.is_some()));
+    }
+}
+
 /// Set `RAFTGLASS_SWEEP` for more runs, and pass `--nocapture` to see the share.
 #[test]
 fn under_random_faults_few_bad_periods_lack_a_cause() {
@@ -227,5 +244,5 @@ fn under_random_faults_few_bad_periods_lack_a_cause() {
     });
     let (all, unexplained) = (all.into_inner(), unexplained.into_inner());
     println!("{unexplained} of {all} bad periods have no cause");
-    assert!(20 * unexplained < all, "{unexplained} of {all}");
+    assert!(50 * unexplained < all, "{unexplained} of {all}");
 }
