@@ -52,12 +52,12 @@ impl Case {
             Input::Script(commands)
             | Input::RejectedScript(commands)
             | Input::NarratedScript(commands)
-            | Input::History(commands)
             | Input::WebApp(commands, _) => {
                 let setup = "cluster nodes=3 seed=7\ncampaign 1\nrun until quiet";
                 let text = format!("{setup}\n{}\n", commands(size));
                 vec![("input.raft".into(), text.into_bytes())]
             }
+            Input::History(script) => vec![("input.raft".into(), script(size).into_bytes())],
             Input::Lecture(text) => vec![("input.txt".into(), text(size).into_bytes())],
             Input::Trace(text) => vec![("input.jsonl".into(), text(size).into_bytes())],
             Input::Logs(files) => files(size),
@@ -103,7 +103,17 @@ pub(crate) const CASES: &[Case] = &[
     ),
     script("minutes of 10 steady writes a second", 1, |n| format!("load 10/s\nrun {n}m")),
     script("seconds of a backlog at the append threads", 30, append_backlog),
-    case("the history of seconds of that backlog", 30, Input::History(append_backlog)),
+    case(
+        "the history of seconds of a backlog",
+        60,
+        Input::History(|n| slow_append_threads("group-commit=false", n)),
+    ),
+    case(
+        "the history of seconds of slow append threads",
+        60,
+        Input::History(|n| slow_append_threads("group-commit=true", n)),
+    ),
+    case("the history of seconds with a stalled disk", 60, Input::History(stalled_disk)),
     script("concurrent gets", 1_000, |n| format!("repeat {n} get leader x\nrun 1s")),
     script("minutes of an idle cluster", 3, |n| format!("run {n}m")),
     script("minutes with a stalled disk", 3, |n| {
@@ -148,6 +158,21 @@ fn append_backlog(seconds: usize) -> String {
     format!(
         "{members}set async-writes=true fsync=100ms\n{restarts}\ncampaign 1\nrun until quiet\n\
          load 20/s\nrun {seconds}s"
+    )
+}
+
+fn slow_append_threads(settings: &str, seconds: usize) -> String {
+    format!(
+        "cluster async-writes=true {settings}\nrun until leader\nload 20/s\nset fsync=300ms\n\
+         run {seconds}s"
+    )
+}
+
+/// Steady writes, while etcd's server on a follower queues all that it receives.
+fn stalled_disk(seconds: usize) -> String {
+    format!(
+        "cluster host=etcdserver\ncampaign 3\nrun until quiet\nload 20/s\nstall-disk 1 on\n\
+         run {seconds}s\nstall-disk 1 off\nrun 3s"
     )
 }
 
