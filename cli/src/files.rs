@@ -1,5 +1,5 @@
 //! Finds and reads files, and creates directories. `-` is standard input.
-use crate::{out_of_memory, wildcards};
+use crate::{out_of_memory, scenarios, wildcards};
 use std::fmt::Display;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read};
@@ -47,6 +47,7 @@ pub(crate) fn find_scripts(path: &Path, extensions: &[&str]) -> Result<Vec<PathB
     if !path.exists() && built_in_scenario(path).is_some() {
         return Ok(vec![path.to_path_buf()]);
     }
+    reject_unknown_scenario(path)?;
     find(path, extensions)
 }
 
@@ -152,13 +153,26 @@ pub(crate) fn read_bytes(path: &Path) -> Result<Vec<u8>, PathError> {
 pub(crate) fn read_script(path: &Path) -> Result<String, PathError> {
     match built_in_scenario(path) {
         Some(source) if names_built_in_scenario(path) => Ok(source.to_owned()),
-        _ => read(path),
+        _ => reject_unknown_scenario(path).and_then(|()| read(path)),
     }
 }
 
 /// Returns whether `path` is the name of a built-in scenario, and not that of a file.
 pub(crate) fn names_built_in_scenario(path: &Path) -> bool {
     built_in_scenario(path).is_some() && (!path.exists() || path.is_dir())
+}
+
+/// Fails with the list of built-in scenarios if `path` is a bare name, without a directory or an
+/// extension, and no file has that name. The caller has already ruled out a built-in scenario.
+fn reject_unknown_scenario(path: &Path) -> Result<(), PathError> {
+    let is_bare_name = !is_dash(path) && path.file_stem() == Some(path.as_os_str());
+    let is_missing = || fs::metadata(path).is_err_and(|error| error.kind() == ErrorKind::NotFound);
+    if is_bare_name && is_missing() {
+        let names = scenarios::names();
+        let reason = format!("no such file or built-in scenario. The scenarios are: {names}");
+        return Err(PathError::new(path, reason));
+    }
+    Ok(())
 }
 
 fn built_in_scenario(path: &Path) -> Option<&'static str> {

@@ -31,6 +31,7 @@ mod outcome;
 mod output;
 mod panics;
 mod progress;
+mod scenarios;
 mod script;
 mod seeds;
 mod table;
@@ -135,14 +136,15 @@ enum Command {
     Man(man::Options),
 }
 
-/// Returns the definition of the command line, with examples and exit codes in every help.
+/// Returns the definition of the command line, with examples and exit codes in every help, and the
+/// built-in scenarios in the main help.
 fn definition() -> clap::Command {
-    let with_footer = |command: clap::Command| {
+    let with_footer = |command: clap::Command, first: &str| {
         let lines = examples::lines(command.get_name());
         let examples: String = lines.map(|line| format!("  {line}\n")).collect();
-        command.after_help(format!("Examples:\n{examples}\n{EXIT_CODES}"))
+        command.after_help(format!("{first}Examples:\n{examples}\n{EXIT_CODES}"))
     };
-    with_footer(Cli::command()).mut_subcommands(with_footer)
+    with_footer(Cli::command(), &scenarios::help()).mut_subcommands(|it| with_footer(it, ""))
 }
 
 /// Prints the help, the version or an argument error. clap's own printing would ignore a full disk,

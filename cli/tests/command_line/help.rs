@@ -46,6 +46,21 @@ fn a_missing_file_exits_with_1_only_if_the_command_accepts_several() {
 }
 
 #[test]
+fn the_help_and_the_error_for_an_unknown_name_list_every_scenario() {
+    let dir = TestDir::new("help-scenarios");
+    let names = [script::library::ALL, script::library::STORIES].concat().join(", ");
+    let help = Vec::from_iter(exits(0, "--help").out.split_whitespace().map(String::from));
+    assert_like(&help.join(" "), &format!("…Built-in scenarios…: {names} Examples:…"));
+    let error = format!("nope: no such file or built-in scenario. The scenarios are: {names}\n…");
+    assert_like(&dir.exits(2, "tell nope").err, &error);
+    assert_like(&dir.exits(1, "check nope").out, &error);
+    for path in ["nope.raft", "./nope"] {
+        let error = dir.exits(2, &format!("tell {path}")).err;
+        assert!(!error.contains("scenario"), "{error}");
+    }
+}
+
+#[test]
 fn completions_know_every_command_and_its_options() {
     let commands = commands();
     for shell in ["bash", "zsh", "fish", "powershell", "elvish"] {
