@@ -18,6 +18,14 @@ const EVENTS: [&str; 6] = [
     include_str!("../../../sim/cluster/src/event/lab.rs"),
 ];
 
+/// The events whose doc comments say little more than their names and fields.
+const SELF_EXPLANATORY: &str = "term-changed vote-cast stage-done transfer-asked forget-asked \
+    unreachable-reported snapshot-reported truncated committed conf-change-proposed \
+    conf-change-dropped proposal-dropped snapshot-taken snapshot-installed compacted restarted \
+    process-paused disk-lost disk-stalled sent delivered lost held released delayed link-cut \
+    link-restored link-held link-set partitioned isolated healed request-sent request-answered \
+    setting-changed client-set probe-set rule-set clock-set violated";
+
 #[test]
 fn the_command_line_page_shows_the_current_outputs() {
     let page = regenerate(PAGE, &example_dir(), "");
@@ -54,7 +62,7 @@ pub(crate) fn regenerate(old: &str, dir: &TestDir, files: &str) -> String {
         if line == "<!-- events -->" {
             let end = "<!-- end of events -->";
             lines.by_ref().find(|line| *line == end);
-            let _ = writeln!(page, "\n{}\n{end}", event_table());
+            let _ = writeln!(page, "\n{}\n{end}", event_tables());
         }
     }
     page
@@ -149,12 +157,24 @@ fn json_field_name(text: &str) -> Option<String> {
     is_name.then(|| to_camel_case(name))
 }
 
-/// Returns the Markdown table of events.
-fn event_table() -> String {
+/// Returns the Markdown tables of events. Self-explanatory events with the same fields share a row.
+fn event_tables() -> String {
     let mut text = String::from("| `kind` | Fields | Description |\n|---|---|---|\n");
+    let mut groups: Vec<(Vec<String>, String)> = Vec::new();
     for (kind, fields, comment) in parse_events() {
-        let fields: Vec<_> = fields.iter().map(|field| format!("`{field}`")).collect();
-        let _ = writeln!(text, "| `{kind}` | {} | {comment} |", fields.join(", "));
+        let fields = Vec::from_iter(fields.iter().map(|field| format!("`{field}`"))).join(", ");
+        if !SELF_EXPLANATORY.split_whitespace().any(|it| it == kind) {
+            let _ = writeln!(text, "| `{kind}` | {fields} | {comment} |");
+        } else if let Some((kinds, _)) = groups.iter_mut().find(|(_, other)| *other == fields) {
+            kinds.push(kind);
+        } else {
+            groups.push((vec![kind], fields));
+        }
+    }
+    text.push_str("\nThe other events are described by their names:\n\n");
+    text.push_str("| `kind` | Fields |\n|---|---|\n");
+    for (kinds, fields) in groups {
+        let _ = writeln!(text, "| `{}` | {fields} |", kinds.join("`, `"));
     }
     text
 }
