@@ -5,6 +5,7 @@ use crate::copies::id_of;
 use crate::operation::{Fate, Milestone, OperationId, Revocation};
 use cluster::Cluster;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
+use cluster::input::{Input, NodeInput};
 use cluster::view::{HostStage, MessageView};
 use narration::format::Depth;
 use raft_core::{Entry, Index, MessageType, NodeId, Term};
@@ -14,7 +15,20 @@ use std::ops::RangeInclusive;
 impl Judge<'_> {
     pub(super) fn follow_entries(&mut self, event: &Event) {
         match *event {
-            Event::Log(LogEvent::Appended { node, first, last }) => self.append(node, first..=last),
+            Event::Log(LogEvent::Appended { node, first, last }) => {
+                let cluster = self.cluster;
+                for entry in (first..=last).filter_map(|index| cluster.entry(node, index)) {
+                    self.append(node, entry);
+                }
+            }
+            // The messages of a leader that resumes can have entries that it has lost again.
+            Event::Log(LogEvent::Truncated { node, .. })
+                if *self.step.input == Input::Node(node, NodeInput::Resume) =>
+            {
+                let appends = self.cluster.outgoing(node).iter();
+                let appends = appends.filter(|it| it.msg_type == MessageType::MsgApp);
+                appends.flat_map(|it| it.entries.iter()).for_each(|it| self.append(node, it));
+            }
             Event::Log(LogEvent::Committed { node, from, to }) => self.commit(node, from + 1..=to),
             Event::Node(NodeEvent::StageDone { node, stage: HostStage::WalSync, ref work })
                 if !self.fates.undecided.is_empty() =>
@@ -47,27 +61,25 @@ impl Judge<'_> {
     }
 
     /// A write can still spread after it is doomed, so this follows every write.
-    fn append(&mut self, node: NodeId, indexes: RangeInclusive<Index>) {
+    fn append(&mut self, node: NodeId, entry: &Entry) {
         let now = self.step.position;
-        for entry in indexes.filter_map(|index| self.cluster.entry(node, index)) {
-            let Some(id) = self.fates.owners.of(entry) else { continue };
-            let write = &self.history.operations[id];
-            let is_new_holder = write.holders(now).all(|it| it != node);
-            let is_first_entry = write.entries(now).next().is_none();
-            if write.entries(now).all(|it| it != id_of(entry)) {
-                self.fates.writes_by_entry.insert((entry.index, entry.term), id);
-                self.add_milestone(id, Milestone::Entry(id_of(entry)));
-                if is_first_entry && holds_back(self.cluster, node, entry.index) {
-                    self.add_milestone(id, Milestone::HeldBack(node));
-                }
-                if let Some(loss) = self.fates.undecided.get_mut(&id) {
-                    *loss = None;
-                    self.suspects.push((id, None));
-                }
+        let Some(id) = self.fates.owners.of(entry) else { return };
+        let write = &self.history.operations[id];
+        let is_new_holder = write.holders(now).all(|it| it != node);
+        let is_first_entry = write.entries(now).next().is_none();
+        if write.entries(now).all(|it| it != id_of(entry)) {
+            self.fates.writes_by_entry.insert((entry.index, entry.term), id);
+            self.add_milestone(id, Milestone::Entry(id_of(entry)));
+            if is_first_entry && holds_back(self.cluster, node, entry.index) {
+                self.add_milestone(id, Milestone::HeldBack(node));
             }
-            if is_new_holder {
-                self.add_milestone(id, Milestone::Reached(node));
+            if let Some(loss) = self.fates.undecided.get_mut(&id) {
+                *loss = None;
+                self.suspects.push((id, None));
             }
+        }
+        if is_new_holder {
+            self.add_milestone(id, Milestone::Reached(node));
         }
     }
 

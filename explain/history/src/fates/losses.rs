@@ -54,7 +54,12 @@ impl Judge<'_> {
     }
 
     fn dropped_by(&self, node: NodeId) -> Loss {
-        Loss::Dropped(node, DropCause::of(self.step, node))
+        // A leader that resumes can append it, and then find a later leader's entries in its inbox.
+        let truncates = |it: &Event| matches!(it, Event::Log(LogEvent::Truncated { .. }));
+        match DropCause::of(self.step, node) {
+            DropCause::Unknown if self.step.events.iter().any(truncates) => Loss::Overwritten,
+            cause => Loss::Dropped(node, cause),
+        }
     }
 
     fn suspect_message(&mut self, message: &MessageView, loss: Loss) {
@@ -82,15 +87,7 @@ impl Judge<'_> {
     pub(super) fn decide(&mut self) {
         // No event names a queued request that its node drops when it resumes.
         if let Input::Node(node, NodeInput::Resume) = *self.step.input {
-            // A leader can also append it, and then find a later leader's entries in its inbox.
-            let truncates = |it: &Event| matches!(it, Event::Log(LogEvent::Truncated { .. }));
-            let loss = match self.dropped_by(node) {
-                Loss::Dropped(_, DropCause::Unknown) if self.step.events.iter().any(truncates) => {
-                    Loss::Overwritten
-                }
-                dropped => dropped,
-            };
-            self.suspect_all(Some(loss));
+            self.suspect_all(Some(self.dropped_by(node)));
         }
         self.suspects.extend(self.fates.strays.iter().map(|id| (*id, Some(Loss::Overwritten))));
         if self.suspects.is_empty() {

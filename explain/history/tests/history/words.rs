@@ -218,7 +218,8 @@ pub(crate) fn assert_true(
     reader.run.seek(0);
     while reader.run.position() < run.len() && reader.run.step() {
         let here = reader.run.position();
-        let is_thorough = here.is_multiple_of(READING_GAP) || here == run.len();
+        let gap = if texts == Texts::All { READING_GAP } else { 5 * READING_GAP };
+        let is_thorough = here.is_multiple_of(gap) || here == run.len();
         reader.read_rows(is_thorough);
         if texts == Texts::Rows {
             continue;

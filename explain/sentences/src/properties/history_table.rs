@@ -26,7 +26,7 @@ pub(super) const SENTENCES: &[Row] = &[
     row(&[ROW_CATCHES_UP, ROW_CATCHES_UP_AFTER]).claims(&[HasCaughtUp(nodes)]).shared(nodes),
     row(&[ROW_KEEPS_UP, ROW_KEEPS_UP_AFTER]).claims(&[KeepsUp(nodes)]).shared(nodes),
     row(&[ROW_PRE_VOTE_ENDS]).claims(&[Follows { node: nodes, leader }]).shared(nodes),
-    row(&[ROW_FALLS_BEHIND]).claims(&[MatchLags { leader, node: nodes }]).shared(nodes),
+    row(&[ROW_FALLS_BEHIND]).claims(&[MatchLags { leader, node: nodes }]),
     row(&[CAUSE_OVERTAKEN, CAUSE_APPEND_LOST, CAUSE_LATER_TERM, CAUSE_CHECK_QUORUM]),
     row(&[CAUSE_COMMIT_FALLS, CAUSE_INVARIANT, CAUSE_TARGET_DOWN, CAUSE_TARGET_LATE]),
     row(&[CAUSE_REPLICATION_WAITS, CAUSE_COMPACTED_MEANWHILE, CAUSE_SNAPSHOT_LOST]),

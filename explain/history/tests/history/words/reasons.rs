@@ -5,9 +5,7 @@ use super::facts::quoted;
 use super::pattern::{Rules, Said};
 use super::record::Step;
 use cluster::event::Event::{Client, Log, Machine, Node};
-use cluster::event::{
-    ClientEvent, LogEvent, MachineEvent, NetworkEvent, NodeEvent, TruncateReason,
-};
+use cluster::event::{ClientEvent, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::input::{Input, NodeInput};
 use raft_core::{ConfChangeRefusal, RaftEvent, StateType};
 use std::collections::BTreeSet;
@@ -63,10 +61,7 @@ pub(super) const RULES: Rules = &[
         step.has_message(name, |it| matches!(it, NetworkEvent::Delivered { message } if message.to == s.node(0)))
     })),
     ("Another leader’s entry overwrote its last copy", |s| s.each(|name| {
-        // A node that resumes can append an entry and lose it within one step.
-        let is_brief = happened!(s, Log(LogEvent::Truncated { removed, reason: TruncateReason::Conflict { .. }, .. })
-            if removed.iter().any(|it| *it.text == *name));
-        s.is_gone(name) && (is_brief || s.now().nodes.iter().any(|node| s.removes(node.id, name, false)))
+        s.is_gone(name) && s.now().nodes.iter().any(|node| s.removes(node.id, name, false))
     })),
     ("It was sent to {n}, which was down", |s| s.each(|name| {
         let is_down = |(step, node): &(usize, u64)| *step <= s.at && *node == s.node(0) && !s.run.steps[*step].node(*node).up;

@@ -203,6 +203,18 @@ impl Record {
                     self.writes.entry(name).and_modify(|it| it.appends.push(seen));
                 }
             }
+            // A node that resumes can append an entry and lose it within one step.
+            Event::Log(LogEvent::Truncated { node, removed, .. }) => {
+                for entry in removed {
+                    let seen = Sighting { step, node: *node, index: entry.index, term: entry.term };
+                    let is_same = |it: &Sighting| (it.index, it.term) == (seen.index, seen.term);
+                    if let Some(write) = self.writes.get_mut(&*entry.text)
+                        && !write.appends.iter().any(is_same)
+                    {
+                        write.appends.push(seen);
+                    }
+                }
+            }
             // A node that crashes in the same step shows its disk, and not what it has committed.
             Event::Log(LogEvent::Committed { node, from, to }) if cluster.role(*node).is_some() => {
                 for (seen, name) in sightings(*node, from + 1, *to) {
