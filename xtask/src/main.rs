@@ -47,7 +47,7 @@ cargo xtask single-file [PATH]   builds the web app as one HTML file that needs 
 cargo xtask licenses DIR         writes the licence files that must accompany a CLI binary for this system into DIR
 cargo xtask conformance PATH...  runs etcd's test scripts (files or directories) and shows the first difference in each
 cargo xtask shots [MOMENT...]    saves screenshots of named states of the web app, at four sizes, in target/shots
-cargo xtask doc-images           regenerates the screenshots and the animation in docs/images (needs img2webp)
+cargo xtask doc-images           regenerates the pictures in docs/images and the figure in examples (needs img2webp)
 cargo xtask bench                measures instructions per proposal, seek times, growth with input size, frame times and latency
 cargo xtask bench BASELINE       compares the web app's frame times, processor time per step and latency with those of the built site in the directory BASELINE
 cargo xtask bench-raft-rs        downloads tikv's raft-rs and compares its instructions and time per entry with raft-core's

@@ -2,10 +2,14 @@
 
 use std::{fs, path::PathBuf};
 
-use crate::{Error, Page, Result, Site, workspace};
+use crate::tour::Step;
+use crate::{Error, Page, Result, Site, Size, workspace};
 
 /// The options of a figure of twelve stops, in which the leader of Figure 7 repairs two followers.
 pub const REPAIR: &str = "scenario=figure-7&depth=etcd&focus-nodes=1,3,7&figure=1028..1100";
+
+/// The figure that the README offers, relative to the workspace.
+pub const EXAMPLE: &str = "examples/log-repair.html";
 
 /// An expression whose value is a promise of the file of the embed on the page.
 pub const EXPORT: &str =
@@ -22,6 +26,39 @@ pub async fn open(site: &Site, options: &str) -> Result<Page> {
 pub async fn export(site: &Site, options: &str) -> Result<String> {
     let page = open(site, options).await?;
     let file = page.read(&format!("return {EXPORT}")).await?;
+    page.finish().await?;
+    Ok(file)
+}
+
+/// Opens Share, and returns the file of the figure that it suggests.
+pub async fn download(page: &Page) -> Result<String> {
+    page.js("const create = URL.createObjectURL;
+         URL.createObjectURL = (blob) => { window.saved = blob; return create(blob); };")
+        .await?;
+    for name in ["share", "fold-figure", "figure-download"] {
+        page.click(&format!("[data-name={name}]")).await?;
+    }
+    page.until("window.saved").await?;
+    page.read("return saved.text()").await
+}
+
+/// Makes the figure of the start page's log repair in a language. In English, it is [`EXAMPLE`].
+pub async fn log_repair(site: &Site, language: &str) -> Result<String> {
+    let page = Page::open(Size::DESKTOP).await?;
+    page.prefer_languages("en").await?;
+    page.visit(&site.url("")).await?;
+    let steps = [
+        Step::Click("start-reject", "Reconnect n3"),
+        Step::Finish,
+        Step::Back("n3 rejected the MsgApp"),
+    ];
+    for step in steps {
+        step.perform(&page).await?;
+    }
+    page.js(&format!("document.querySelector('[data-name=language][lang={language}]')?.click()"))
+        .await?;
+    page.wait_for_element(&format!(".raftglass:lang({language})")).await?;
+    let file = download(&page).await?;
     page.finish().await?;
     Ok(file)
 }

@@ -3,7 +3,7 @@
 use std::fs;
 
 use e2e::thirtyfour::By;
-use e2e::{Error, Page, Result, Site, Size, figure, sample};
+use e2e::{Error, Page, Result, Site, Size, figure, sample, workspace};
 use serde_json::Value;
 
 use crate::host_page::{add_element, open_host_page, wait_inside};
@@ -151,6 +151,15 @@ async fn the_file_works_from_the_disk_by_keyboard_and_requests_nothing() -> Resu
     Ok(())
 }
 
+#[tokio::test]
+async fn the_example_of_the_readme_is_what_the_app_makes() -> Result {
+    let path = workspace().join(figure::EXAMPLE);
+    let saved = fs::read_to_string(path).map_err(Error::io(figure::EXAMPLE))?;
+    let made = figure::log_repair(&Site::dist("/").await?, "en").await?;
+    assert!(made == saved, "{} is out of date: run `cargo xtask doc-images`", figure::EXAMPLE);
+    Ok(())
+}
+
 /// Fails unless each stop shows one picture above its sentence, and no control is shown.
 async fn expect_list_of_pictures(page: &Page) -> Result {
     let (stops, mut bottom) = (page.driver().find_all(By::Css("ol > li")).await?, 0.0);
@@ -216,18 +225,9 @@ async fn share_makes_a_figure_whose_file_fits_its_iframe() -> Result {
     let site = Site::dist("/").await?;
     for query in ["scenario=figure-7&step=60", "scenario=figure-7&call=maybeAppend&locale=zh"] {
         let page = Page::open(Size::DESKTOP).await?;
-        page.add_init_script(
-            "const create = URL.createObjectURL;
-             URL.createObjectURL = (blob) => { window.saved = blob; return create(blob); };",
-        )
-        .await?;
         page.visit(&site.url(&format!("?{query}"))).await?;
-        for name in ["share", "fold-figure", "figure-download"] {
-            page.click(&format!("[data-name={name}]")).await?;
-        }
-        page.until("window.saved").await?;
+        let file = figure::download(&page).await?;
         page.expect_accessible().await?;
-        let file: String = page.read("return saved.text()").await?;
         let iframe = page.eval_on("[data-name=share-figure-file]", "value").await?;
         page.finish().await?;
 

@@ -42,7 +42,7 @@ impl Images {
         Ok(Self { dir, files })
     }
 
-    pub(crate) fn png_path(&self, name: &str) -> PathBuf {
+    fn png_path(&self, name: &str) -> PathBuf {
         self.dir.join(format!("{name}.png"))
     }
 

@@ -1,4 +1,4 @@
-//! Regenerates the screenshots and the animation in `docs/images/`: `cargo xtask doc-images`.
+//! Regenerates the pictures in `docs/images/` and the README's figure: `cargo xtask doc-images`.
 
 #![forbid(unsafe_code)]
 
