@@ -89,7 +89,7 @@ impl<'a> Moment<'a> {
             }
             Some(index) => self.status.wait_to_learn(client, leader, index),
         });
-        self.slowness(leader, client, wait.as_ref(), write.sent_ms)
+        self.slowness(leader, Some(client), wait.as_ref(), write.sent_ms)
             .or_else(|| self.recent_outage().filter(|_| is_late))
     }
 
@@ -108,7 +108,7 @@ impl<'a> Moment<'a> {
             }
             Some(Loss::Dropped(_, DropCause::Quota)) => {
                 let wait = self.status.wait_to_commit(leader, leader.log.committed + 1);
-                self.slowness(leader, leader, Some(&wait), write.sent_ms)
+                self.slowness(leader, None, Some(&wait), write.sent_ms)
             }
             Some(Loss::MessageLost) if self.has_lost((client.id, leader.id), write.sent_ms) => {
                 let loss = self.loss(leader, client, write.sent_ms);
@@ -148,17 +148,19 @@ impl<'a> Moment<'a> {
         own.map_or(entry.index < node.log.first, |it| it.term == entry.term)
     }
 
-    /// `wait` is that of a write which is late, and was sent at `since_ms`.
+    /// Finds what slows a commit, and the response of a `client` node. `wait` is that of a write
+    /// which is late, and was sent at `since_ms`.
     fn slowness(
         &self,
         leader: &NodeView,
-        client: &NodeView,
+        client: Option<&NodeView>,
         wait: Option<&Wait>,
         since_ms: u64,
     ) -> Option<Cause> {
         let of_node = |node: &NodeView| self.of_node(leader, node, wait, since_ms);
         let own_disk = if leader.host.is_async() { Delay::default() } else { self.disk(leader) };
-        let of_client = self.at_client(leader, client, of_node(client));
+        let of_client =
+            client.map(|it| self.at_client(leader, it, of_node(it))).unwrap_or_default();
         let delay = Delay::of_path(&[own_disk, of_client, self.of_quorum(leader, &of_node)]);
         (2 * delay.ms >= ENOUGH_MS).then_some(Cause::Slow(delay.slowness))
     }
