@@ -140,7 +140,7 @@ fn tell_prints_the_heartbeats_of_an_idle_cluster_once() {
     let dir = TestDir::new("tell-idle");
     for options in ["", "checkquorum=true"] {
         let [short, long] = ["1s", "10s"].map(|time| {
-            dir.write("a.raft", &format!("cluster {options}\ncampaign 1\nrun {time}\n"));
+            dir.write("a.raft", format!("cluster {options}\ncampaign 1\nrun {time}\n"));
             dir.exits(0, "tell a.raft --details").out
         });
         assert!(short.contains("MsgHeartbeat resets"), "{short}");

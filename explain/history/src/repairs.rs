@@ -248,8 +248,8 @@ impl Repairs {
     }
 }
 
-/// Returns the node whose log or disk an event gives entries to. In etcd's server, the state machine
-/// gets a snapshot after `Storage` does.
+/// Returns the node whose log or disk an event gives entries to. In etcd's server, the state
+/// machine gets a snapshot after `Storage` does.
 fn gains_entries(event: &Event) -> Option<NodeId> {
     match *event {
         Event::Log(LogEvent::Appended { node, .. } | LogEvent::SnapshotInstalled { node, .. }) => {

@@ -1,6 +1,6 @@
 //! The one definition of each basic fact about a cluster: which node works, who can reach whom, who
-//! has a quorum, who has caught up, what a node waits for, when the cluster is at rest, and which case a backoff is.
-//! Those that need only nodes and links come from `cluster::facts`.
+//! has a quorum, who has caught up, what a node waits for, when the cluster is at rest, and which
+//! case a backoff is. Those that need only nodes and links come from `cluster::facts`.
 //!
 //! Oracles must not use it.
 #![allow(missing_docs, reason = "a name that explains itself needs no comment")]

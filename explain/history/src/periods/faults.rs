@@ -75,8 +75,8 @@ pub(super) fn has_quorum(status: &Status, node: &NodeView, faults: &[Fault]) -> 
     !faults.iter().any(stops) && status.count_voters(node, &helpers).is_quorum
 }
 
-/// Returns those of `faults` that do some harm, so that none of them can be left out. Returns `None`
-/// if even all of them do no harm.
+/// Returns those of `faults` that do some harm, so that none of them can be left out. Returns
+/// `None` if even all of them do no harm.
 pub(super) fn fewest(faults: &[Fault], harms: &dyn Fn(&[Fault]) -> bool) -> Option<Vec<Fault>> {
     let mut needed = harms(faults).then(|| faults.to_vec())?;
     for fault in faults {

@@ -152,19 +152,24 @@ impl SlowPart {
 
     /// Returns its label and its phrase.
     fn wording(self) -> (Phrase, Phrase) {
-        use keys::*;
         let (label, phrase, subject) = match self {
-            Self::LeadersDisk(node) => (PERIOD_LABEL_DISK, PERIOD_LEADERS_DISK, (node, NONE)),
-            Self::Disk(node) => (PERIOD_LABEL_DISK, PERIOD_DISK, (node, NONE)),
-            Self::AppendThread(node) => {
-                (PERIOD_LABEL_APPEND_THREAD, PERIOD_APPEND_THREAD, (node, NONE))
+            Self::LeadersDisk(node) => {
+                (keys::PERIOD_LABEL_DISK, keys::PERIOD_LEADERS_DISK, (node, NONE))
             }
-            Self::StalledDisk(node) => (PERIOD_LABEL_STALLED, PERIOD_STALLED_DISK, (node, NONE)),
-            Self::Delay(link) => (PERIOD_LABEL_DELAY, PERIOD_DELAY, link),
-            Self::Loss(link) => (PERIOD_LABEL_LOSS, PERIOD_LOSS, link),
-            Self::Window(node) => (PERIOD_LABEL_WINDOW, PERIOD_WINDOW, (node, NONE)),
-            Self::SizeLimit(node) => (PERIOD_LABEL_WINDOW, PERIOD_SIZE_LIMIT, (node, NONE)),
-            Self::Repair(node) => (PERIOD_LABEL_UNCLEAR, PERIOD_REPAIR, (node, NONE)),
+            Self::Disk(node) => (keys::PERIOD_LABEL_DISK, keys::PERIOD_DISK, (node, NONE)),
+            Self::AppendThread(node) => {
+                (keys::PERIOD_LABEL_APPEND_THREAD, keys::PERIOD_APPEND_THREAD, (node, NONE))
+            }
+            Self::StalledDisk(node) => {
+                (keys::PERIOD_LABEL_STALLED, keys::PERIOD_STALLED_DISK, (node, NONE))
+            }
+            Self::Delay(link) => (keys::PERIOD_LABEL_DELAY, keys::PERIOD_DELAY, link),
+            Self::Loss(link) => (keys::PERIOD_LABEL_LOSS, keys::PERIOD_LOSS, link),
+            Self::Window(node) => (keys::PERIOD_LABEL_WINDOW, keys::PERIOD_WINDOW, (node, NONE)),
+            Self::SizeLimit(node) => {
+                (keys::PERIOD_LABEL_WINDOW, keys::PERIOD_SIZE_LIMIT, (node, NONE))
+            }
+            Self::Repair(node) => (keys::PERIOD_LABEL_UNCLEAR, keys::PERIOD_REPAIR, (node, NONE)),
         };
         ((label, subject), (phrase, subject))
     }

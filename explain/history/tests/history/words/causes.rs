@@ -1,5 +1,5 @@
-//! The rules for the cause of a bad period. Their steps lead from the sending of one write, which is
-//! the subject, to its failure or to when it is slow.
+//! The rules for the cause of a bad period. Their steps lead from the sending of one write, which
+//! is the subject, to its failure or to when it is slow.
 
 use super::copies::happened;
 use super::pattern::{self, Rules, Said};

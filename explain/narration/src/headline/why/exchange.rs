@@ -47,8 +47,8 @@ struct Findings {
     requests: Vec<MessageType>,
 }
 
-/// Adds to the draft of an answer where the messages in progress are. Returns it with the endings of
-/// the other exchanges.
+/// Adds to the draft of an answer where the messages in progress are. Returns it with the endings
+/// of the other exchanges.
 pub(super) fn follow(
     step: &StepContext,
     timeline: &Timeline,
