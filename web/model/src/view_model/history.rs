@@ -78,7 +78,7 @@ pub struct RecentVm {
 
 pub(crate) fn recent(scene: Scene) -> RecentVm {
     if scene.reveals_outcomes && scene.run.includes_load() {
-        let rows = scene.run.with_history(scene.depth, |history| nearby_periods(scene, history));
+        let rows = scene.run.with_history(scene.depth, |history| latest_periods(scene, history));
         let hint = rows.as_ref().map(|_| scene.text(keys::CHART_NO_PERIODS));
         return RecentVm { counts: Vec::new(), rows: rows.unwrap_or_default(), hint };
     }
@@ -93,9 +93,9 @@ pub(crate) fn recent(scene: Scene) -> RecentVm {
     RecentVm { hint, ..content.unwrap_or_default() }
 }
 
-/// Lists the few periods among which the current one is, or else the newest. Like the chart, this
-/// knows the whole run, so that a click on a row does not change the list.
-fn nearby_periods(scene: Scene, history: &History) -> Vec<RowVm> {
+/// Lists the periods up to the current one, or else up to the newest of the whole run. A short list
+/// has room only for its last rows.
+fn latest_periods(scene: Scene, history: &History) -> Vec<RowVm> {
     let (speaker, now_ms) =
         (Speaker::new(scene.lab(), scene.locale, scene.depth), scene.lab().now_ms());
     let periods = Vec::from_iter(history.measurements.periods.all());
@@ -119,8 +119,7 @@ fn nearby_periods(scene: Scene, history: &History) -> Vec<RowVm> {
             is_later: false,
         }
     };
-    let later_pages = current.map_or(0, |number| (periods.len() - 1 - number) / RECENT_ROWS);
-    let end = periods.len() - later_pages * RECENT_ROWS;
+    let end = current.map_or(periods.len(), |number| number + 1);
     periods.iter().enumerate().take(end).skip(end.saturating_sub(RECENT_ROWS)).map(row).collect()
 }
 

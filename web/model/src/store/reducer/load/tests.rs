@@ -207,7 +207,7 @@ fn the_requests_reach_back_to_the_writes_that_have_failed() {
 }
 
 #[test]
-fn the_cause_of_any_period_is_listed_at_its_start() {
+fn the_cause_of_any_period_ends_the_list_at_its_start() {
     let mut store = running();
     store.reduce(Command::ToggleRandomFaults);
     (0..9).for_each(|_| store.complete(Time::Skip));
@@ -219,7 +219,8 @@ fn the_cause_of_any_period_is_listed_at_its_start() {
     for start in starts {
         store.complete(Time::Seek(start));
         let rows = history::recent(store.scene()).rows;
-        assert!(rows.iter().any(|it| it.is_current && it.target == start && it.reason.is_some()));
+        let last = rows.last().unwrap();
+        assert!(last.is_current && last.target == start && last.reason.is_some());
     }
 }
 
