@@ -7,7 +7,7 @@ use crate::store::base::prefs::{Depth, Motion};
 use crate::view_model::log_diagram::context;
 use crate::view_model::network::messages::messages;
 use crate::view_model::rich_text::plain;
-use causes::evidence::Decision;
+use causes::evidence::{Decision, Part};
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
 use cluster::prng::Prng;
 use cluster::view::NodeView;
@@ -108,8 +108,10 @@ impl Frame<'_> {
     }
 
     fn check_count_is(&self, fraction: (usize, usize)) {
+        let part = if self.headline.contains("denied") { Part::Denied } else { Part::Counted };
         for count in &self.drawn.run.evidence.counts {
-            assert_eq!((count.sets[0].counted(), count.sets[0].parts.len()), fraction, "{count:?}");
+            let set = &count.sets[0];
+            assert_eq!((set.with(part).count(), set.parts.len()), fraction, "{count:?}");
         }
     }
 
