@@ -179,7 +179,7 @@ fn deposition(step: &Step, status: &Status, node: &NodeView, term: Term) -> Opti
     } else if let Some(rival) =
         status.nodes.iter().find(|it| it.term == rival.term && it.vote == it.id)
     {
-        // The leader can learn of the term from another node than the candidate.
+        // The leader can learn of the term from a voter instead of the candidate.
         let mut faults = Fault::all(status);
         faults.retain(
             |it| matches!(it, Fault::Blocked(links) if links.contains(&(leader, rival.id))),
