@@ -30,6 +30,9 @@ pub struct RaftLog<S> {
     applying_size: u64,
     /// Whether committed entries are withheld until the application reports more as applied.
     applying_paused: bool,
+    /// The latest result of `entries` since the last append. A leader resends a probed log after
+    /// each heartbeat response, and a burst of those would otherwise copy it every time.
+    last_read: Option<span::Read>,
 }
 
 impl<S: Storage> RaftLog<S> {
@@ -50,6 +53,7 @@ impl<S: Storage> RaftLog<S> {
             max_applying_size,
             applying_size: 0,
             applying_paused: false,
+            last_read: None,
         })
     }
 
@@ -235,7 +239,7 @@ impl<S: Storage> RaftLog<S> {
     /// Appends `ents`, replacing any entries from their first index on, and returns the new last
     /// index (etcd `append`). Panics if that would overwrite a committed entry.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    #[cfg_attr(feature = "calls", traced(etcd = append))]
+    #[cfg_attr(feature = "calls", traced(etcd = append, fold(forget_last_read)))]
     pub(crate) fn append(&mut self, ents: &[Entry], events: &mut EventLog) -> Index {
         if ents.is_empty() {
             return self.last_index();
@@ -246,6 +250,7 @@ impl<S: Storage> RaftLog<S> {
             "after({after}) is out of range [committed({})]",
             self.committed
         );
+        self.forget_last_read();
         self.unstable.truncate_and_append(ents, events);
         self.last_index()
     }

@@ -107,7 +107,7 @@ fn a_stale_rejection_of_a_probe_is_ignored() {
 }
 
 #[test]
-fn equal_entries_that_are_resent_within_one_ready_are_shared() {
+fn equal_entries_that_are_resent_are_shared() {
     let mut node = leader(|_| ());
     propose(&mut node, 3);
     take_messages(&mut node);
@@ -121,6 +121,9 @@ fn equal_entries_that_are_resent_within_one_ready_are_shared() {
     let counts: Vec<_> = to_2.iter().map(|m| m.entries.len()).collect();
     assert_eq!(counts, [4, 4, 5]);
     assert_eq!(to_2[0].entries.as_ptr(), to_2[1].entries.as_ptr());
+    node.step(heartbeat_response(2)).unwrap();
+    let in_next_ready = take_messages(&mut node).pop().unwrap();
+    assert_eq!(in_next_ready.entries.as_ptr(), to_2[2].entries.as_ptr());
 }
 
 #[test]

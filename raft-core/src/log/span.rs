@@ -14,6 +14,14 @@ pub(crate) struct Span<'a> {
     unstable: &'a [Entry],
 }
 
+/// The arguments and the result of a call of [`RaftLog::entries`].
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Read {
+    index: Index,
+    max_size: u64,
+    entries: Entries,
+}
+
 impl Span<'_> {
     const EMPTY: Self = Self {
         stored: Cow::Borrowed(&[]),
@@ -45,16 +53,39 @@ impl Span<'_> {
 impl<S: Storage> RaftLog<S> {
     /// Returns the entries from `index` on, limited to `max_size` encoded bytes (etcd `entries`).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub(crate) fn entries(&self, index: Index, max_size: u64) -> Result<Entries, StorageError> {
+    pub(crate) fn entries(&mut self, index: Index, max_size: u64) -> Result<Entries, StorageError> {
         let end = self.last_index() + 1;
         if index >= end {
             return Ok(Entries::default());
         }
-        if index >= self.unstable.offset {
-            // The common case: the entries were just proposed.
-            return Ok(limit_size(self.unstable.slice(index, end), max_size).into());
+        if index + 1 == end && index >= self.unstable.offset {
+            // The common case: the entry was just proposed.
+            return Ok(self.unstable.slice(index, end).into());
         }
-        Ok(self.span(index, end, max_size)?.to_entries())
+        self.shared_entries(index, max_size)
+    }
+
+    fn shared_entries(&mut self, index: Index, max_size: u64) -> Result<Entries, StorageError> {
+        if let Some(read) = &self.last_read
+            && (read.index, read.max_size) == (index, max_size)
+            && index >= self.first_index()
+        {
+            return Ok(read.entries.clone());
+        }
+        let entries = self
+            .span(index, self.last_index() + 1, max_size)?
+            .to_entries();
+        self.last_read = Some(Read {
+            index,
+            max_size,
+            entries: entries.clone(),
+        });
+        Ok(entries)
+    }
+
+    #[inline]
+    pub(super) fn forget_last_read(&mut self) {
+        self.last_read = None;
     }
 
     /// Returns the entries `lo..hi`, limited to `max_size` encoded bytes but including at least one

@@ -320,7 +320,7 @@ impl<S: Storage> Raft<S> {
     /// Handles `MsgHeartbeatResp`: marks the follower as active, unpauses it, sends it a `MsgApp`
     /// if it might be missing entries, and responds to the reads that a quorum has now confirmed.
     #[inline(never)]
-    #[cfg_attr(feature = "calls", traced(part, fold(share_resent_entries)))]
+    #[cfg_attr(feature = "calls", traced(part))]
     pub(super) fn handle_heartbeat_response(&mut self, m: &Message) {
         let pr = self.trk.progress_mut(m.from);
         pr.recent_active = true;
@@ -328,7 +328,6 @@ impl<S: Storage> Raft<S> {
         // This also retries a MsgApp that was lost.
         if pr.matched < self.log.last_index() || pr.state == Probe {
             self.send_append(m.from);
-            share_resent_entries(&mut self.msgs);
         }
         let is_safe = self.read_only.option == ReadOnlyOption::Safe;
         if !is_safe || m.context.is_empty() {
@@ -352,19 +351,5 @@ impl<S: Storage> Raft<S> {
             ..Message::new(MsgHeartbeatResp, m.from)
         });
         Ok(())
-    }
-}
-
-/// Lets the last message share the entries of the previous message to the same node, if they are
-/// equal. A burst of heartbeat responses would otherwise copy a probed log once per response.
-fn share_resent_entries(msgs: &mut [Message]) {
-    let Some((last, earlier)) = msgs.split_last_mut() else {
-        return;
-    };
-    if last.entries.len() > 1 {
-        let previous = earlier.iter().rfind(|previous| previous.to == last.to);
-        if let Some(previous) = previous.filter(|previous| previous.entries == last.entries) {
-            last.entries = previous.entries.clone();
-        }
     }
 }

@@ -32,6 +32,9 @@ pub(super) const OPERATION_LIMIT: usize = 50_000_000;
 /// The operations that a resent entry counts as, because its copy can stay in memory.
 const OPERATIONS_PER_RESENT_ENTRY: usize = 4;
 
+/// The resent entries that count as one operation if the previous message shares them.
+const SHARED_ENTRIES_PER_OPERATION: usize = 64;
+
 /// Adds the written-out size of a `repeat` to the `total` of a script, before it is expanded. Other
 /// commands add nothing, and neither does an invalid count, which has its own error.
 pub(super) fn add_repeated_bytes(total: usize, args: &Args<'_>) -> ParseResult<usize> {
@@ -73,8 +76,13 @@ pub(super) fn certain_actions(command: &Command) -> u64 {
 pub(super) fn step_operations(timeline: &Timeline) -> usize {
     let operations = |event: &Event| match event {
         Event::Log(LogEvent::Resumed { leader, .. } | LogEvent::RejectHandled { leader, .. }) => {
-            let resent = timeline.lab().outgoing(*leader).last();
-            1 + OPERATIONS_PER_RESENT_ENTRY * resent.map_or(0, |message| message.entries.len())
+            1 + match timeline.lab().outgoing(*leader) {
+                [.., previous, resent] if previous.entries.as_ptr() == resent.entries.as_ptr() => {
+                    resent.entries.len() / SHARED_ENTRIES_PER_OPERATION
+                }
+                [.., resent] => OPERATIONS_PER_RESENT_ENTRY * resent.entries.len(),
+                [] => 0,
+            }
         }
         Event::Log(LogEvent::Truncated { removed, .. }) => 1 + removed.len(),
         _ => 1,

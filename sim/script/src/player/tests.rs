@@ -29,3 +29,10 @@ fn few_steps_that_do_much_work_reach_the_operation_limit() {
         assert!(error.contains("more than 50000000 operations"), "{error}");
     }
 }
+
+#[test]
+fn a_log_that_is_resent_after_a_burst_of_heartbeat_responses_counts_once() {
+    let probed = "crash 2\nreport-unreachable 1 2\nrepeat 500 propose 1 x=1\nrun 1s\n";
+    let burst = "link 2->1 hold\nrestart 2\nrun 30s\nheal\nrun 1s";
+    assert_eq!(error_with(200_000, &format!("{probed}{burst}")), None);
+}

@@ -168,10 +168,10 @@ fn slow_append_threads(settings: &str, seconds: usize) -> String {
     )
 }
 
-/// Steady writes, while etcd's server on a follower queues all that it receives.
+/// A follower that is being probed queues its heartbeat responses, and then sends them at once.
 fn stalled_disk(seconds: usize) -> String {
     format!(
-        "cluster host=etcdserver\ncampaign 3\nrun until quiet\nload 20/s\nstall-disk 1 on\n\
+        "cluster host=etcdserver\nrun until leader\nload 20/s\nstall-disk 1 on\n\
          run {seconds}s\nstall-disk 1 off\nrun 3s"
     )
 }
