@@ -247,7 +247,7 @@ fn verdict(context: &DiagramContext, count: &Count, sets: &[VoterSet]) -> Verdic
         }
         (_, _, [set]) => {
             let total = share(keys::PICTURE_VOTERS_COUNT, set, set.counted());
-            let needs = context.fill(keys::PICTURE_COUNT_NEEDS, args![needed = set.needed()]);
+            let needs = context.fill(keys::PICTURE_COUNT_NEEDS, args![needed = set.needed]);
             Verdict { lines: vec![total, needs], tone: Tone::Neutral }
         }
         _ => {

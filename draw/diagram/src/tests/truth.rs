@@ -230,3 +230,13 @@ fn the_oracle_finds_a_false_mark_and_a_caption_without_a_rule() {
         assert!(faults(LONG_LOGS, 1, &copy) > 0, "{role:?}");
     }
 }
+
+#[test]
+fn a_count_needs_the_quorum_that_is_in_force() {
+    for (rules, result) in [("", "1 of 5 needs 3"), ("rules-off=quorum-size", "1 of 5 needs 2")] {
+        let run =
+            run_to_end(&format!("cluster nodes=5 clock=off {rules}\ncampaign 1\nstabilize 1"));
+        let vm = judged(&run, &DiagramContext::of_run(&run), APP);
+        assert_eq!(vm.words(Role::Result), [result]);
+    }
+}

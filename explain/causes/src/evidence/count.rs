@@ -1,5 +1,6 @@
 //! A count of nodes: what it decides, the part of each voter, and its outcome.
 use super::Kind;
+use cluster::rule::Rules;
 use raft_core::{ConfState, EntryId, Index, NodeId, Term};
 
 /// What a majority decides.
@@ -83,6 +84,8 @@ pub struct VoterSet {
     /// `None` unless the configuration is joint.
     pub half: Option<Half>,
     pub parts: Vec<(NodeId, Part)>,
+    /// The size of a quorum under the rules that are enabled.
+    pub needed: usize,
 }
 
 impl VoterSet {
@@ -97,10 +100,6 @@ impl VoterSet {
     /// Returns the number of voters that have done their part, whether counted or not.
     pub fn done(&self) -> usize {
         self.counted() + self.with(Part::Unreported).count()
-    }
-
-    pub fn needed(&self) -> usize {
-        status::majority(self.parts.len())
     }
 }
 
@@ -118,12 +117,14 @@ impl Count {
     pub(super) fn new(
         decision: Decision,
         config: &ConfState,
+        rules: Rules,
         outcome: Outcome,
         part: impl Fn(NodeId) -> Part,
     ) -> Option<Self> {
         let set = |half, voters: &[NodeId]| VoterSet {
             half,
             parts: voters.iter().map(|node| (*node, part(*node))).collect(),
+            needed: status::quorum_size(rules, voters),
         };
         let sets = match (&config.voters[..], &config.voters_outgoing[..]) {
             ([], _) => return None,
@@ -135,12 +136,12 @@ impl Count {
 
     /// Returns whether a majority of each set has done its part, whether counted or not.
     pub fn is_on_quorum(&self) -> bool {
-        self.sets.iter().all(|set| set.done() >= set.needed())
+        self.sets.iter().all(|set| set.done() >= set.needed)
     }
 
     /// Returns whether the counted voters have decided. A trace can lack the messages that did.
     pub fn has_deciding_majority(&self) -> bool {
-        self.outcome == Outcome::Reached && self.sets.iter().all(|it| it.counted() >= it.needed())
+        self.outcome == Outcome::Reached && self.sets.iter().all(|it| it.counted() >= it.needed)
     }
 
     pub(super) fn counts(&self, node: NodeId) -> bool {

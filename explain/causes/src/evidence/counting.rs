@@ -3,7 +3,7 @@ use super::count::{Count, Decision, Outcome, Part};
 use super::{Content, Found, Interval, Kind};
 use crate::first_where;
 use cluster::view::{Durability, NodeView};
-use raft_core::{EntryId, Index, MessageType, NodeId, Term};
+use raft_core::{ConfState, EntryId, Index, MessageType, NodeId, Term};
 use sorting::SortWithKey;
 use timeline::journal::{Commit, Fact, Note, Topic};
 use timeline::lab::Lab;
@@ -75,7 +75,7 @@ impl<'a> Round<'a> {
             part => part,
         };
         let decision = Decision::Election { candidate, term, is_pre_vote };
-        Some((self.changed_at(), Count::new(decision, config, outcome, part)?))
+        Some((self.changed_at(), Count::new(decision, config, lab.rules(), outcome, part)?))
     }
 
     /// Returns the part of each voter. A leader counts itself without a message.
@@ -85,6 +85,16 @@ impl<'a> Round<'a> {
 }
 
 impl Interval<'_> {
+    fn count(
+        self,
+        decision: Decision,
+        config: &ConfState,
+        outcome: Outcome,
+        part: impl Fn(NodeId) -> Part,
+    ) -> Option<Count> {
+        Count::new(decision, config, self.run.lab().rules(), outcome, part)
+    }
+
     /// Keeps the counts that reach into the interval, as one kind of evidence.
     fn found(self, kind: Kind, mut counts: Vec<Dated>) -> Option<Found> {
         counts.retain(|(at, count)| *at > self.since || count.outcome == Outcome::Open);
@@ -165,7 +175,7 @@ impl Interval<'_> {
         let decision = Decision::Read { leader: leader.id, term, index };
         Some((
             round.changed_at(),
-            Count::new(decision, config, outcome, round.parts_counting_leader(leader.id))?,
+            self.count(decision, config, outcome, round.parts_counting_leader(leader.id))?,
         ))
     }
 
@@ -181,7 +191,7 @@ impl Interval<'_> {
         let decision = Decision::QuorumCheck { leader, term };
         Some((
             round.changed_at(),
-            Count::new(decision, config, Outcome::Failed, round.parts_counting_leader(leader))?,
+            self.count(decision, config, Outcome::Failed, round.parts_counting_leader(leader))?,
         ))
     }
 
@@ -231,7 +241,7 @@ impl Interval<'_> {
         let Commit { term, entry, ref config, ref counted, .. } = **commit;
         let part = |voter| self.replica(leader, voter, entry, counted.contains(&voter));
         let decision = Decision::Commit { leader, term, entry };
-        Some((note.position, Count::new(decision, config, Outcome::Reached, part)?))
+        Some((note.position, self.count(decision, config, Outcome::Reached, part)?))
     }
 
     /// Counts the named entry, or else the first uncommitted entry of the leader's own term. Before
@@ -245,7 +255,7 @@ impl Interval<'_> {
                 leader.progress.iter().any(|it| it.follower == voter && it.matched >= index)
             };
             let decision = Decision::Commit { leader: leader.id, term: leader.term, entry };
-            Count::new(decision, &leader.config, Outcome::Open, |it| {
+            self.count(decision, &leader.config, Outcome::Open, |it| {
                 self.replica(leader.id, it, entry, is_counted(it))
             })
         };
@@ -298,7 +308,7 @@ impl Interval<'_> {
         let config = self.config()?;
         let count = |runs: &dyn Fn(NodeId) -> bool| {
             let part = |voter| if runs(voter) { Part::Counted } else { Part::Missing };
-            let count = Count::new(Decision::Running, config, Outcome::Failed, part)?;
+            let count = self.count(Decision::Running, config, Outcome::Failed, part)?;
             let outcome = if count.is_on_quorum() { Outcome::Reached } else { Outcome::Failed };
             Some(Count { outcome, ..count })
         };
