@@ -4,9 +4,11 @@ use super::faults::{Fault, fewest, has_quorum};
 use super::{Cause, MAX_GAP_MS};
 use crate::replay::Step;
 use cluster::event::{Event, LogEvent, NodeEvent};
+use cluster::input::{Input, NetworkInput};
 use cluster::view::{MessageView, NodeView};
 use raft_core::MessageType::{MsgVote, MsgVoteResp};
 use raft_core::{NodeId, StateType, Term};
+use sorting::SortWithKey;
 use status::Status;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -45,6 +47,8 @@ pub(super) struct Outages {
     pub leader: Option<NodeId>,
     /// The term of the latest leader.
     term: Term,
+    /// The nodes that actions have isolated.
+    isolations: Vec<Fault>,
     /// Whether the previous step was read too.
     is_following: bool,
 }
@@ -77,9 +81,10 @@ impl Outages {
         }
         self.is_following = true;
         let (status, now_ms) = (Status::of(step.lab), step.lab.now_ms());
+        let present = self.present_faults(step, &status);
         // Of several faults at one time, none was the first.
         let earlier = self.ongoing().filter(|it| it.start_ms < now_ms);
-        let blockage = blockage(&status, earlier.map_or(&[], |it| it.cause.faults()));
+        let blockage = blockage(&status, &present, earlier.map_or(&[], |it| it.cause.faults()));
         if let Some(Outage { cause: Cause::NoQuorum { .. }, is_blocked: true, election, .. }) =
             &mut self.latest
         {
@@ -101,6 +106,17 @@ impl Outages {
             self.term = leader.term;
         }
         true
+    }
+
+    /// Two isolated nodes of three isolate the third, which is then the first fault to leave out.
+    fn present_faults(&mut self, step: &Step, status: &Status) -> Vec<Fault> {
+        let mut faults = Fault::all(status);
+        self.isolations.retain(|it| faults.contains(it));
+        if let Input::Network(NetworkInput::Isolate { node }) = *step.input {
+            self.isolations.push(Fault::Isolated(node));
+        }
+        faults.sort_with_key(|it| (matches!(it, Fault::Down(_)), self.isolations.contains(it)));
+        faults
     }
 
     fn end(&mut self, leader: &NodeView, now_ms: u64) {
@@ -140,11 +156,11 @@ impl Outages {
 
 /// Returns the lasting cause that keeps every write from being committed, if there is one. The
 /// faults that are `named` stay in it for as long as they are enough.
-fn blockage(status: &Status, named: &[Fault]) -> Option<Cause> {
-    let (present, leader) = (Fault::all(status), status.latest_leader());
+fn blockage(status: &Status, present: &[Fault], named: &[Fault]) -> Option<Cause> {
+    let leader = status.latest_leader();
     let to_blame = |harms: &dyn Fn(&[Fault]) -> bool| {
         let still_named = named.iter().all(|it| present.contains(it)).then(|| fewest(named, harms));
-        still_named.flatten().or_else(|| fewest(&present, harms))
+        still_named.flatten().or_else(|| fewest(present, harms))
     };
     if let Some(leader) = leader.filter(|it| !status::is_member(it.id, it)) {
         return Some(Cause::Removed(leader.id));

@@ -216,10 +216,7 @@ fn check(seed: u64) -> usize {
         let clauses = || {
             cause.split(". ").flat_map(|it| it.split(", because ")).flat_map(|it| it.split(" and "))
         };
-        // Two isolated nodes of three isolate the third, so a cause can name that one.
-        let isolations = (1..=nodes).map(Fault::Isolation).filter(|_| cause.contains("isolated"));
-        let mut named = Vec::from_iter(isolations.filter(|it| !faults.contains(it)));
-        named.extend(&faults);
+        let mut named = faults.clone();
         named.retain(|fault| clauses().any(|it| fault.is_named_by(it)));
         // This does not say which link is cut.
         if cause.contains("cut off") {
