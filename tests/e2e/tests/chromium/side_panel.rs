@@ -126,7 +126,7 @@ async fn the_keyboard_goes_through_the_history_and_the_tabs_stay_in_place() -> R
     app.page.js(&format!("window.tabTop = {tab}.top")).await?;
     app.page.eval_on(".history-row[aria-current]", "focus()").await?;
     for (rows_up, headline) in
-        [(1, "n4 becomes the leader"), (4, "n3 discards x=1"), (6, "Two leaders")]
+        [(1, "n4 becomes the leader"), (6, "n3 discards x=1"), (8, "Two leaders")]
     {
         app.keys(&format!("{}Enter", "ArrowUp ".repeat(rows_up))).await?;
         app.wait_for_text("headline", headline).await?;
