@@ -83,7 +83,7 @@ pub enum LinkError {
     },
     /// The link is truncated or modified.
     Damaged,
-    /// The uncompressed content is larger than [`TEXT_LIMIT`].
+    /// The uncompressed content is larger than `TEXT_LIMIT`.
     TooLarge,
 }
 

@@ -21,7 +21,7 @@ impl StepContext<'_> {
     /// Runs a copy of the cluster forward, with the clock on and without further user input, until
     /// `is_expected` accepts an event. It also gets the state after the step of that event.
     ///
-    /// Returns whether such an event occurs within [`FORECAST_ELECTION_TIMEOUTS`], or `None` if
+    /// Returns whether such an event occurs within `FORECAST_ELECTION_TIMEOUTS`, or `None` if
     /// that was not determined.
     pub fn forecast(&self, is_expected: &mut dyn FnMut(&Lab, &Event) -> bool) -> Option<bool> {
         let config = self.timeline?.lab().config()?;
