@@ -19,6 +19,9 @@ const GENERATED: [&str; 2] = ["index.html", "raftglass.html"];
 /// interrupted.
 const TRUNK_STAGE: &str = ".stage";
 
+/// The file that trunk locks during a build, and always leaves behind.
+const TRUNK_LOCK: &str = ".trunk-lock";
+
 /// Succeeds if `dir` is missing, is empty, or contains nothing but an earlier build and system
 /// files such as `.DS_Store`.
 pub(crate) fn check(dir: &Path) -> Result<()> {
@@ -40,7 +43,8 @@ pub(crate) fn check(dir: &Path) -> Result<()> {
             Some((TRUNK_STAGE, rest)) => {
                 rest.split('/').next() == Some(manual::DIR) || staged.contains(rest, is_dir)
             }
-            _ => (is_dir && name == TRUNK_STAGE) || build.contains(&name, is_dir),
+            _ if is_dir => name == TRUNK_STAGE || build.contains(&name, is_dir),
+            _ => name == TRUNK_LOCK || build.contains(&name, is_dir),
         };
         let is_system_file = !is_dir && user_files::is_system_file(entry.file_name());
         let is_inside = |file: &String| file.starts_with(&format!("{name}/"));
@@ -151,8 +155,9 @@ mod tests {
         "app-01/posters/07.svg",
     ];
 
-    const FROM_TRUNK: [&str; 6] = [
+    const FROM_TRUNK: [&str; 7] = [
         ".stage/index.html",
+        ".trunk-lock",
         "index.html",
         "logs.html",
         "embed.html",
@@ -175,7 +180,7 @@ mod tests {
 
     #[test]
     fn an_empty_directory_or_an_earlier_build_is_cleared() -> Result<()> {
-        for names in [&[][..], &[".stage/"], &FINISHED, &FROM_TRUNK] {
+        for names in [&[][..], &[".stage/", ".trunk-lock"], &FINISHED, &FROM_TRUNK] {
             let dir = dir_with("cleared", names)?;
             clear(&dir.join("missing"))?;
             clear(&dir)?;
