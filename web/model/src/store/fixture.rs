@@ -1,7 +1,7 @@
 //! Stores for tests. They step from event to event and have animations turned off.
 
 #[cfg(test)]
-pub(super) mod browser;
+pub(crate) mod browser;
 #[cfg(test)]
 mod playing;
 

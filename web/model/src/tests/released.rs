@@ -2,6 +2,7 @@
 //! `tests/released/README.md` describes the files.
 mod activities;
 mod browser;
+mod export;
 mod lecture;
 mod outcome;
 
@@ -19,6 +20,7 @@ use browser::{act, lesson_files, open, open_with_progress, resume_run};
 use course::challenge::{Challenge, challenge_id};
 use course::lesson::{self, Kind};
 use course::link::Link;
+use export::check_export;
 use lecture::check_stored_lecture;
 use outcome::{check_condition, check_shown, current_card};
 use script::OpenOptions;
@@ -145,6 +147,7 @@ fn check_file(release: &Path, kind: &str, file: &str, expected: &Expectations) -
         "progress" => expected.check(&location, |line| check_path_resumes(&read(&path), line)),
         "preferences" => expected.check(&location, |line| check_preferences(&read(&path), line)),
         "lectures" => expected.check(&location, |line| check_stored_lecture(&read(&path), line)),
+        "exports" => expected.check(&location, |line| check_export(&read(&path), line)),
         "lessons" => {
             let files = check_lesson_directory(&path)?;
             expected.lines_for(&location).try_for_each(|line| check_lesson_card(&files, line))

@@ -1,6 +1,7 @@
 //! Compares a store with an expected outcome. `tests/released/README.md` describes the format.
 use super::{CheckResult, require};
 use crate::store::Store;
+use crate::store::screen::figure::ShownFigure;
 use crate::store::screen::sizes::Size;
 use crate::subject::Layer;
 use crate::view_model::inspect::source::excerpt::excerpt;
@@ -26,6 +27,9 @@ fn check_fact(store: &Store, fact: &str) -> CheckResult {
         Some("finished" | "unfinished") => completion(store)?.to_owned(),
         Some("attempt") => format!("attempt {}", attempt_number(store)?),
         Some("branches") => format!("branches {}", store.run.timeline.branches().len()),
+        Some("diagram") => diagram(store),
+        Some("stops") => stops(store)?,
+        Some("caption") => format!("caption {:?}", figure(store)?.caption),
         Some("question") => question(store)?,
         Some("slide") => slide(store)?,
         Some(kind @ ("name" | "text" | "note")) => format!("{kind} {:?}", own_words(store, kind)?),
@@ -53,6 +57,23 @@ fn visibility(store: &Store, fact: &str) -> Result<String, String> {
         (None, None) => return Err(format!("`look` has no word {word}")),
     };
     Ok(format!("{} {word}", if is_shown { "shows" } else { "hides" }))
+}
+
+/// Returns the name of the diagram, followed by the nodes of its focus.
+fn diagram(store: &Store) -> String {
+    let choice = figure(store).map_or(store.screen().diagram(), |it| it.figure.choice.clone());
+    let focus = String::from_iter(choice.focus.iter().map(|node| format!(" n{node}")));
+    format!("diagram {}{focus}", choice.diagram.as_str())
+}
+
+fn figure(store: &Store) -> Result<&ShownFigure, String> {
+    Ok(store.view.figure.as_ref().ok_or("no figure is shown")?)
+}
+
+/// Returns the step of each of the figure's stops.
+fn stops(store: &Store) -> Result<String, String> {
+    let stops = figure(store)?.figure.stops.iter();
+    Ok(format!("stops{}", String::from_iter(stops.map(|stop| format!(" {}", stop.position)))))
 }
 
 fn score(store: &Store) -> Result<String, String> {
