@@ -1,15 +1,20 @@
 //! Listens for key presses, dispatches their actions, and manages the focus so that shortcuts keep
 //! working.
 
-use crate::components::widgets::focus::focus_without_scrolling;
+use crate::components::widgets::focus::{focus_without_scrolling, focused_element, is_text_input};
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use model::action::Action;
 use model::keyboard::{self, Focus, Modifiers};
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, EventTarget, HtmlElement, HtmlInputElement, KeyboardEvent};
+use web_sys::{Element, EventTarget, HtmlElement, KeyboardEvent};
 use yew::NodeRef;
+
+/// The panels' fields for free text. A field for numbers has an `inputmode`, and gets keys only
+/// while it has the focus, so that the shortcuts work beside it.
+const PANEL_FIELDS: &str = ":is(.panel, .library) \
+    :is(input:not([type]), [type=text], [type=search], textarea):not([inputmode], [readonly])";
 
 /// Moves the focus from a field to the element around it, so that shortcuts work again and Tab
 /// continues from there.
@@ -21,11 +26,6 @@ fn leave_field(field: &Element) {
         let _ = around.set_attribute("tabindex", "-1");
     }
     focus_without_scrolling(&around);
-}
-
-/// Returns whether the element is an `<input>` that the user types into.
-pub(super) fn is_text_input(element: &Element) -> bool {
-    element.tag_name().eq_ignore_ascii_case("input") && !is_button_input(element)
 }
 
 /// Which key presses the app receives.
@@ -114,8 +114,8 @@ enum KeyOutcome {
 }
 
 /// Handles a key press on `target` within the app whose root element is `root`. Usually this
-/// dispatches the key's action and prevents the browser's default. A digit can instead focus the
-/// answer field, and Enter can leave a text field.
+/// dispatches the key's action and prevents the browser's default. A key that is meant as text
+/// instead focuses the field that it belongs to.
 fn handle_key(
     root: &Element,
     event: &KeyboardEvent,
@@ -136,10 +136,14 @@ fn handle_key(
     let key = name.unwrap_or_else(|| event.key());
     let focus = target.as_ref().map_or(Focus::Other, focus_kind);
     let is_character = key.chars().count() == 1 && key != " ";
+    let is_typed = matches!(focus, Focus::Field | Focus::TextArea);
+    let is_text = is_character || matches!(&*key, "Backspace" | "Delete");
+    if is_text && !is_typed && !is_browser_shortcut && focus_field_of_panel(root) {
+        return KeyOutcome::HandledByElement;
+    }
     if is_character && root.matches(".no-character-keys").unwrap_or(false) {
         return KeyOutcome::Unhandled;
     }
-    let is_typed = matches!(focus, Focus::Field | Focus::TextArea);
     if key.parse::<u8>().is_ok() && !is_browser_shortcut && !is_typed {
         // Outside presentation mode a digit answers the open question, so it must be meant for it.
         let find = |css| root.query_selector(css).ok().flatten();
@@ -152,16 +156,6 @@ fn handle_key(
             let _ = field.unchecked_into::<HtmlElement>().focus();
             return KeyOutcome::HandledByElement;
         }
-    }
-    // Enter commits the text by leaving the field. A form and a question handle Enter themselves.
-    let submits = |field: &&Element| {
-        event.key() == "Enter"
-            && is_text_input(field)
-            && matches!(field.closest("form, .question"), Ok(None))
-    };
-    if let Some(field) = target.as_ref().filter(submits) {
-        leave_field(field);
-        return KeyOutcome::HandledByElement;
     }
     let is_used = !is_browser_shortcut && keyboard::action(&key, focus).is_some_and(dispatch);
     if is_used {
@@ -176,6 +170,19 @@ fn handle_key(
     } else {
         KeyOutcome::Unhandled
     }
+}
+
+/// Focuses the open panel's first visible field for free text, so that the current key is typed
+/// there. Returns whether there is such a field.
+fn focus_field_of_panel(root: &Element) -> bool {
+    let Ok(fields) = root.query_selector_all(PANEL_FIELDS) else {
+        return false;
+    };
+    (0..fields.length()).filter_map(|index| fields.get(index)).any(|field| {
+        let field: HtmlElement = field.unchecked_into();
+        // The browser does not focus a field that is hidden, or in a closed fold.
+        field.focus().is_ok() && focused_element(root).as_ref() == Some(&field)
+    })
 }
 
 /// Returns whether the key moves within the focused widget or scrolls its pane. An embed's listener
@@ -206,7 +213,7 @@ fn focus_kind(element: &Element) -> Focus {
     match element.tag_name().to_ascii_lowercase().as_str() {
         // An answered option keeps the focus but has no use for Enter, which goes to the next card.
         _ if element.matches(".answer.is-given").unwrap_or(false) => Focus::Other,
-        "input" if is_button_input(element) => Focus::Button,
+        "input" if !is_text_input(element) => Focus::Button,
         "input" | "select" => Focus::Field,
         "textarea" => Focus::TextArea,
         "button" | "a" | "summary" => Focus::Button,
@@ -216,11 +223,4 @@ fn focus_kind(element: &Element) -> Focus {
             _ => Focus::Other,
         },
     }
-}
-
-/// Returns whether the element is an `<input>` that is clicked instead of typed into.
-fn is_button_input(element: &Element) -> bool {
-    let input = element.dyn_ref::<HtmlInputElement>();
-    let button_types = ["checkbox", "radio", "button", "file"];
-    input.is_some_and(|input| button_types.contains(&input.type_().as_str()))
 }

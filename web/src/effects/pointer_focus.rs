@@ -1,8 +1,7 @@
 //! Blurs a control after a click, so that a clicker or the space bar does not activate it again. A
 //! control that is activated by keyboard keeps the focus.
 
-use super::key_events::is_text_input;
-use crate::components::widgets::focus::focus_without_scrolling;
+use crate::components::widgets::focus::{focus_without_scrolling, is_text_input};
 use gloo_events::{EventListener, EventListenerOptions};
 use std::cell::Cell;
 use std::rc::Rc;

@@ -16,7 +16,7 @@ async fn markup_is_shown_as_text() -> Result {
     app.until(|view| view.notices.is_empty()).await?;
     app.keys("p").await?;
     app.page.fill("[data-name=value]", &format!("x={MARKUP}")).await?;
-    app.keys("Enter").await?;
+    app.keys("Enter Escape").await?;
     app.wait_for_text("headline", "<img src=x").await?;
     for _ in 0..12 {
         app.keys("]").await?;

@@ -65,3 +65,33 @@ async fn i_leaves_the_source_to_edit_the_value() -> Result {
     assert_eq!(view.position(), position, "nothing is proposed");
     app.finish().await
 }
+
+#[tokio::test]
+async fn a_field_keeps_the_focus_after_enter() -> Result {
+    let app = open().await?;
+    app.page.type_text(&format!("ia=5{ENTER}color=red{ENTER}crash")).await?;
+    app.until(|view| view.text("value") == "crash").await?;
+    app.keys("Escape q").await?;
+    app.wait_for_text("request-1", "a=5").await?;
+    app.wait_for_text("request-2", "color=red").await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn text_goes_to_the_field_of_the_open_panel() -> Result {
+    let app = open().await?;
+    let position = app.view().await?.position();
+    for (button, field, text) in
+        [("learn", "library-search", "Probe Snapshot"), ("more", "changes", "r3 v4")]
+    {
+        app.click(button).await?;
+        app.page.type_text(text).await?;
+        app.until(|view| view.text(field) == text).await?;
+        app.keys("Escape").await?;
+    }
+    app.keys("q").await?;
+    app.page.type_text("color").await?;
+    let view = app.until(|view| view.text("request-key").contains("color")).await?;
+    assert_eq!(view.position(), position, "nothing has happened to the cluster");
+    app.finish().await
+}

@@ -1,5 +1,4 @@
 //! The requests panel: a form for the next client request, and recent requests with their outcomes.
-use crate::components::widgets::focus::focus_page;
 use crate::components::widgets::handlers::input_value;
 use crate::components::widgets::picker::{Picker, picker};
 use model::action::{Action, Client};
@@ -56,11 +55,6 @@ fn form(props: &Props) -> Html {
     };
     let onsubmit = dispatch.reform(|event: SubmitEvent| {
         event.prevent_default();
-        let form: web_sys::HtmlElement = event.target_unchecked_into();
-        // Pressing Enter in a field moves the focus to the page, but a clicked button keeps it.
-        if let Ok(Some(_)) = form.query_selector("input:focus") {
-            focus_page(&form);
-        }
         Action::Client(Client::SendRequest)
     });
     html! {

@@ -12,8 +12,8 @@ use yew::prelude::*;
 
 type Props = crate::components::widgets::props::Props<ClientVm>;
 
-/// Renders the field, in which Enter proposes the value. Enter and Escape both move the focus to
-/// the page, so that keyboard shortcuts work again.
+/// Renders the field, in which Enter proposes the value. Escape moves the focus to the page, so
+/// that keyboard shortcuts work again.
 pub(crate) fn client(props: &Props) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     if !vm.accepts_input {
@@ -22,7 +22,6 @@ pub(crate) fn client(props: &Props) -> Html {
     let oninput = dispatch.reform(|event: InputEvent| Client::Draft(input_value(&event)).into());
     let onsubmit = dispatch.reform(|event: SubmitEvent| {
         event.prevent_default();
-        focus_page(&event.target_unchecked_into());
         Action::Client(Client::ProposeDraft)
     });
     let onkeydown = Callback::from(|event: KeyboardEvent| {

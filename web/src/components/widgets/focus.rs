@@ -5,7 +5,7 @@ use js_sys::Reflect;
 use model::action::Panel;
 use model::view_model::inspect::why::Watch;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, FocusOptions, HtmlElement};
+use web_sys::{Element, FocusOptions, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 /// Focuses an element without the browser's scrolling, which could also move the host page. In a
@@ -42,6 +42,13 @@ pub(crate) fn focused_element(near: &Element) -> Option<Element> {
     focused.filter(|it| !it.tag_name().eq_ignore_ascii_case("body"))
 }
 
+/// Returns whether the element is an `<input>` that the user types into.
+pub(crate) fn is_text_input(element: &Element) -> bool {
+    let clicked = ["checkbox", "radio", "button", "file"];
+    let input = element.dyn_ref::<HtmlInputElement>();
+    input.is_some_and(|input| !clicked.contains(&input.type_().as_str()))
+}
+
 /// Moves the focus to the root element of the app that contains `element`.
 pub(crate) fn focus_page(element: &HtmlElement) {
     if let Some(page) = closest(element, ".raftglass") {
@@ -64,6 +71,10 @@ pub(crate) fn use_focused_heading<T: PartialEq + 'static>(heading: NodeRef, show
         let gets_keys = match focused_element(&heading) {
             // The slide list keeps the focus while the user edits or browses in it.
             Some(focused) if closest(&focused, ".slide-list").is_some() => false,
+            // The rest of what the user is typing would become shortcuts.
+            Some(focused) if is_text_input(&focused) && closest(&focused, ".card").is_none() => {
+                false
+            }
             Some(focused) => contains(closest(&heading, ".raftglass"), &focused),
             None => (!is_first || has_user_acted()) && closest(&heading, ".part").is_none(),
         };
