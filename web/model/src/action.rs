@@ -282,6 +282,8 @@ pub enum Client {
         /// The key and value, such as `x=1`.
         text: String,
     },
+    /// Replaces the text of the field for several membership changes.
+    DraftChanges(String),
     /// Edits one field of the request in the client panel.
     Edit(RequestEdit),
     /// Sends the request in the client panel.

@@ -160,6 +160,9 @@ impl Store {
             return self;
         }
         self.study.lesson_progress = lesson_progress;
+        // Like a file, it is not edited yet, so typing over it leaves the saved script as it is.
+        let latest_script = saved_runs.iter().find_map(SavedRun::typed_script);
+        self.view.script.replace(latest_script.unwrap_or_default().to_owned());
         self.saved_runs = saved_runs;
         let has_state = self.pending.as_ref().is_none_or(|it| it.state.is_some() || it.is_slide);
         match (saved, self.study.path_position.take_if(|_| !has_state)) {

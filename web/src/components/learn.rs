@@ -158,7 +158,9 @@ fn saved_run(run: &RunVm, dispatch: &Callback<Action>) -> Html {
     html! {
         <li key={run.name.clone()}>
             <button type="button" class="lesson" data-run={run.name.clone()} onclick={on_click(dispatch, Run::Reopen(run.name.clone()))}>
-                <span class="thumbnail">{ thumbnail(&run.thumbnail) }</span>
+                <span class="thumbnail">
+                    if let Some(excerpt) = &run.excerpt { <code>{ excerpt.clone() }</code> } else { { thumbnail(&run.thumbnail) } }
+                </span>
                 <b>{ run.title.clone() }</b><small>{ run.note.clone() }</small>
             </button>
             <button type="button" class="button" data-name="delete-run" aria-label={delete_name} onclick={delete}>{ run.delete_label.clone() }</button>

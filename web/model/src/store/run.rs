@@ -64,6 +64,8 @@ pub struct UserActivity {
     pub has_moved: bool,
     /// Whether an input has been applied since the script ended.
     pub has_input: bool,
+    /// Whether the user has typed into a field whose text is saved with the run.
+    pub(in crate::store) has_typed: bool,
     /// Whether all of these inputs came with a link, so that the run is not this user's work.
     pub(in crate::store) is_received: bool,
     pub demonstrations: Demonstrations,

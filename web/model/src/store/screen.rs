@@ -11,6 +11,7 @@ pub mod illustration;
 mod inside;
 pub mod network;
 pub mod presentation;
+pub mod script_draft;
 pub mod sizes;
 pub mod slides;
 pub(crate) mod state;

@@ -1,7 +1,8 @@
 //! Keeps the user's work in browser storage, and reports when it cannot.
 //!
-//! Runs with user input, the lesson progress and lectures are in `localStorage`, which all tabs
-//! share. What a tab shows is in its `sessionStorage`, so that a reload or Back restores it.
+//! Runs with user input, typed scripts, the lesson progress and lectures are in `localStorage`,
+//! which all tabs share. What a tab shows is in its `sessionStorage`, so that a reload or Back
+//! restores it.
 
 pub mod address;
 pub mod arrival;
@@ -11,6 +12,7 @@ pub mod lectures;
 pub mod progress;
 pub mod saved_run;
 pub mod saved_runs;
+pub(in crate::store) mod saved_script;
 pub mod tab;
 #[cfg(test)]
 mod tests;
@@ -94,8 +96,8 @@ impl<S: Storage> Saver<S> {
         }
     }
 
-    /// Saves the current run in the saved runs and for a reload. Returns the problem to report, if
-    /// the user has not been told about it yet.
+    /// Saves the current run and the typed script, in the saved runs and for a reload. Returns the
+    /// problem to report, if the user has not been told about it yet.
     pub fn save_current(&self, work: Work, now_ms: u64) -> Option<SaveProblem> {
         // The text in `sessionStorage` may be a run's only copy, so keep it until the run is
         // restored.
@@ -104,13 +106,17 @@ impl<S: Storage> Saver<S> {
         }
         let run = work.run_to_save();
         let unsaved = run.filter(|run| saved_runs::save(&self.local, run, now_ms).is_err());
-        // Save the tab's text second, because it records which saved run it continues.
+        let script = saved_script::to_save(&work.view.script);
+        let is_script_lost =
+            script.is_some_and(|script| saved_runs::save(&self.local, &script, now_ms).is_err());
+        // Save the tab's text last, because it records which saved run it continues.
         let for_reload = self.save_tab(work);
         let failure = match unsaved {
             Some(run) if run.text.is_some() && saved_runs::has_any(&self.local) => {
                 Some(SaveProblem::NoRoomForRun)
             }
             Some(_) => Some(SaveProblem::RunNotSaved),
+            None if is_script_lost => Some(SaveProblem::ScriptNotSaved),
             None if for_reload.is_err() && work.is_worth_keeping() => Some(SaveProblem::NoReload),
             None => None,
         };

@@ -8,6 +8,7 @@ use crate::action::Deletion;
 use crate::i18n::{self, Key, args, keys};
 use crate::store::base::catalogue;
 use crate::store::base::catalogue::{CHALLENGES, CatalogueEntry, LESSONS};
+use crate::store::base::notice;
 use crate::store::base::scenarios::is_built_in_scenario;
 use crate::store::run::setup::Source;
 use crate::store::storage::saved_run::{SavedRun, SavedText};
@@ -19,6 +20,9 @@ use crate::view_model::lecture::saved::SavedLectureVm;
 use crate::view_model::page::header;
 use ::predict::Kinds;
 use activity::path::Lecture;
+
+/// The number of a typed script's lines that the list of saved work shows.
+const EXCERPT_LINES: usize = 3;
 
 /// The title of each topic, with the ids of its scenarios.
 static TOPICS: [(Key, &[&str]); 11] = [
@@ -104,7 +108,7 @@ pub struct LectureVm {
     pub plan: Option<String>,
 }
 
-/// A saved run.
+/// A saved run or a typed script.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RunVm {
     /// The run's key in browser storage.
@@ -115,6 +119,8 @@ pub struct RunVm {
     pub note: String,
     pub delete_label: String,
     pub thumbnail: Vec<thumbnail::ThumbnailRowVm>,
+    /// The first lines of a typed script, which take the place of the thumbnail.
+    pub excerpt: Option<String>,
 }
 
 /// A group of related scenarios.
@@ -199,7 +205,7 @@ pub(crate) fn next_lesson(study: &StudyState) -> (&'static str, Option<&'static 
 
 /// Builds the list item for a saved run.
 pub fn saved_run(scene: Scene, study: &StudyState, run: &SavedRun) -> RunVm {
-    let saved = SavedText::parse(&run.text);
+    let (saved, script) = (SavedText::parse(&run.text), run.typed_script());
     let value = |name| saved.as_ref().and_then(|saved| saved.value(name));
     let source = match value("source") {
         Some(id) if is_built_in_scenario(id) => Source::BuiltIn(id.to_owned()),
@@ -213,12 +219,17 @@ pub fn saved_run(scene: Scene, study: &StudyState, run: &SavedRun) -> RunVm {
         name: run.name.clone(),
         title: match saved.as_ref().and_then(SavedText::practice) {
             Some(link) => scene.fill(keys::PRACTICE_SAVED, args![seed = link.seed]),
+            None if script.is_some() => scene.text(keys::LIBRARY_TYPED_SCRIPT),
             None => header::run_name(scene.locale, &source, nodes.unwrap_or(0)),
         },
         note: run_note(scene, run),
         delete_label: scene.text(delete_key),
         // Runs saved by the first release have no thumbnail.
         thumbnail: thumbnail::parse(value("picture").unwrap_or("o o o")),
+        excerpt: script.map(|script| {
+            let lines = script.lines().filter(|line| !line.trim().is_empty());
+            Vec::from_iter(lines.take(EXCERPT_LINES).map(notice::excerpt)).join("\n")
+        }),
     }
 }
 

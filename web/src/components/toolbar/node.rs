@@ -2,12 +2,12 @@
 
 use crate::components::menu::settings;
 use crate::components::widgets::button::{on_click, shortcut_hint};
+use crate::components::widgets::handlers::input_value;
 use crate::components::widgets::props::Props;
-use model::action::{Action, Command, Panel, View};
+use model::action::{Action, Client, Command, Panel, View};
 use model::i18n::keys;
 use model::view_model::labels::Field;
 use model::view_model::toolbar::node::{ActionVm, NodePanelVm, NodeVm};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// Renders the action bar, or a hint if nothing is selected.
@@ -50,15 +50,13 @@ pub(crate) fn panel_without_node(props: &Props<()>, log_tools: Html) -> Html {
 pub(crate) fn panel(props: &Props<NodePanelVm>, log_tools: Html) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     // Only Enter proposes the changes. Leaving the field must not remove a node.
-    let field = NodeRef::default();
-    let onsubmit = dispatch.reform({
-        let field = field.clone();
-        move |event: SubmitEvent| {
-            event.prevent_default();
-            let text = field.cast::<HtmlInputElement>().map(|field| field.value());
-            Command::ChangeMembership(text.unwrap_or_default()).into()
-        }
+    let changes = vm.typed_changes.clone();
+    let onsubmit = dispatch.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        Command::ChangeMembership(changes.clone()).into()
     });
+    let oninput =
+        dispatch.reform(|event: InputEvent| Client::DraftChanges(input_value(&event)).into());
     let body = html! {
         <>
             { log_tools }
@@ -75,7 +73,7 @@ pub(crate) fn panel(props: &Props<NodePanelVm>, log_tools: Html) -> Html {
             <div class="deeds">{ for vm.members.iter().map(|action| action_button(action, dispatch)) }</div>
             <form {onsubmit}>
                 <label class="setting-text"><span>{ props.text(keys::NODE_CHANGES) }</span>
-                    <input ref={field} data-name="changes" autocomplete="off" spellcheck="false" size="8" placeholder="v4 r3" title={props.text(keys::NODE_CHANGES_TITLE)} />
+                    <input value={vm.typed_changes.clone()} {oninput} data-name="changes" autocomplete="off" spellcheck="false" size="8" placeholder="v4 r3" title={props.text(keys::NODE_CHANGES_TITLE)} />
                 </label>
             </form>
         </>

@@ -25,6 +25,8 @@ pub enum SaveProblem {
     NoRoomForRun,
     /// The run that the user has just left was not saved, or only an earlier version of it was.
     PreviousRunNotSaved,
+    /// The text of the script panel is missing from the saved runs, or is there without its edits.
+    ScriptNotSaved,
     /// A reload would not restore what the tab shows.
     NoReload,
     ProgressNotSaved,
@@ -43,6 +45,9 @@ impl SaveProblem {
         let (key, offer) = match self {
             Self::NoRoomForRun => (keys::NOTICE_NO_ROOM_FOR_RUN, choose_runs()),
             Self::RunNotSaved => (keys::NOTICE_RUN_NOT_SAVED, save_script()),
+            Self::ScriptNotSaved => {
+                (keys::NOTICE_SCRIPT_NOT_SAVED, Some(Offer::new(keys::SCRIPT_SAVE, Export::Script)))
+            }
             Self::NoReload => (keys::NOTICE_TOO_LONG_TO_KEEP, save_script()),
             Self::ProgressNotSaved => {
                 let export = Offer::new(keys::LIBRARY_EXPORT, Export::Backup);

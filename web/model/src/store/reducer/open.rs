@@ -20,6 +20,7 @@ use crate::store::base::scenarios::{
 };
 use crate::store::run::RunState;
 use crate::store::run::setup::{MAX_SCRIPT_BYTES, MAX_TRACE_BYTES, Setup, Source};
+use crate::store::storage::saved_script;
 use crate::store::study::OpenActivity;
 use crate::store::study::lesson_progress::is_progress_file;
 use crate::tenths::Tenths;
@@ -35,6 +36,10 @@ const MAX_WARNINGS: usize = 3;
 
 impl Store {
     pub(super) fn reduce_run(&mut self, run: Run) {
+        // These can replace the typed script before the next autosave.
+        if matches!(run, Run::CopyRunToScript | Run::RestoreScriptText | Run::ScriptLoaded { .. }) {
+            self.effects.extend(saved_script::to_save(&self.view.script).map(Effect::SavePrevious));
+        }
         match run {
             Run::LoadScenario(id) if is_built_in_scenario(&id) => {
                 self.view.panel = None;

@@ -43,6 +43,7 @@ impl Store {
     pub fn work(&self) -> Work<'_> {
         Work {
             run: &self.run,
+            client: &self.client,
             study: &self.study,
             view: &self.view,
             screen: self.screen(),

@@ -4,7 +4,7 @@ mod replay;
 
 pub(in crate::store) use replay::PendingRestore;
 
-use crate::action::{Run, Study};
+use crate::action::{Panel, Run, Study};
 use crate::effect::Effect;
 use crate::i18n::{Locale, keys};
 use crate::store::Store;
@@ -14,8 +14,8 @@ use crate::store::base::pending::PendingStart;
 use crate::store::run::task::GoalResult;
 use crate::store::run::undo::record::RunRecord;
 use crate::store::screen::state::ScreenState;
-use crate::store::screen::view::ScriptDraft;
-use crate::store::storage::saved_run::SavedText;
+use crate::store::storage::saved_run::{SavedText, fields};
+use crate::store::storage::saved_script;
 use crate::store::study::OpenActivity;
 use crate::store::study::path::PathPosition;
 use activity::{Attempt, ResultLink};
@@ -39,7 +39,7 @@ impl Store {
         let source = fetches.find(is_source);
         let pending = std::mem::take(&mut self.pending);
         if let Some(draft) = saved.text("draft") {
-            self.view.script = ScriptDraft::edited(draft);
+            saved_script::resume(&mut self.view.script, &draft);
         }
         // The user can have changed the language that the URL names.
         let locale = saved.value("locale").and_then(Locale::from_tag);
@@ -106,6 +106,10 @@ impl Store {
                 self.restore(&saved, played)
             }
         });
+        if let Some(saved) = SavedText::parse(text).filter(|_| is_restored) {
+            let title = &mut self.view.embed_draft.title;
+            self.run.user.has_typed = fields::read(*saved, &mut self.client, title);
+        }
         match origin {
             Origin::Library if is_restored => {
                 self.run.save_state.saved_as.set(Some(Digest::new(text)));
@@ -172,9 +176,13 @@ impl Store {
     }
 
     /// Opens the saved run with this name and closes the open panel. The next save replaces that
-    /// saved run. Shows a notice if it cannot be restored.
+    /// saved run. Shows a notice if it cannot be restored. A typed script opens in its panel.
     pub(in crate::store) fn reopen(&mut self, name: &str) {
         let run = self.saved_runs.iter().find(|run| run.name == name);
+        if let Some(script) = run.and_then(|run| run.typed_script()) {
+            saved_script::resume(&mut self.view.script, script);
+            return self.view.show_panel(Panel::Script, self.offers().panels);
+        }
         let text = run.map(|run| run.text.clone()).unwrap_or_default();
         self.begin_restore(&text, Origin::Library);
     }

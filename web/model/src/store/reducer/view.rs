@@ -55,7 +55,9 @@ impl Store {
             // The texts have been fetched by now, so they only need to be drawn.
             View::LoadTexts(_) => {}
             View::SearchLibrary(query) => state.library_query = query,
-            View::EmbedTitle(title) => state.embed_draft.title = title,
+            View::EmbedTitle(title) => {
+                (state.embed_draft.title, self.run.user.has_typed) = (title, true);
+            }
             View::EmbedTheme(theme) => state.embed_draft.theme = theme,
             View::EmbedTab(has_tab) => state.embed_draft.has_tab = Some(has_tab),
             View::Dismiss(id) => state.notices.dismiss(id),

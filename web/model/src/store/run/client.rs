@@ -102,6 +102,8 @@ pub struct ClientState {
     /// The text of the proposal field. If it is empty, the suggested value is proposed.
     pub draft: String,
     pub request: RequestDraft,
+    /// The text of the field for several membership changes, such as `v4 r3`.
+    pub membership_changes: String,
 }
 
 /// Maximum length of the proposal field. It exceeds the simulator's limit so that the user can see
@@ -110,7 +112,12 @@ const MAX_DRAFT_CHARS: usize = 20_000;
 
 impl ClientState {
     pub(in crate::store) fn reduce(&mut self, commands: &mut Commands, client: Client) {
+        commands.player.run.user.has_typed |=
+            matches!(client, Client::Draft(_) | Client::Edit(_) | Client::DraftChanges(_));
         match client {
+            Client::DraftChanges(text) => {
+                self.membership_changes = text.chars().take(MAX_FIELD_CHARS).collect();
+            }
             Client::Draft(text) => self.draft = text.chars().take(MAX_DRAFT_CHARS).collect(),
             Client::ProposeDraft => {
                 self.propose(commands, None, self.proposal(commands.player.run))

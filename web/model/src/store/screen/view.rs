@@ -3,6 +3,7 @@
 use super::choices::Choices;
 use super::figure::ShownFigure;
 use super::presentation::Presentation;
+use super::script_draft::ScriptDraft;
 use super::sizes::{PanelWidth, Sizes};
 use super::slides::SlidesState;
 use crate::action::Panel;
@@ -12,58 +13,9 @@ use crate::mode::embedding::EmbedOptions;
 use crate::store::base::notice::Notices;
 use crate::store::base::options::{DiagramOptions, FigureOptions, Inspection, Options};
 use crate::store::base::prefs::{Depth, Prefs, StopAt, Theme};
-use script::ScriptError;
 
 /// How much wider text is in large type.
 const LARGE_TYPE_SCALE: f64 = 1.18;
-
-/// The contents of the script panel.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct ScriptDraft {
-    pub text: String,
-    /// The error from the last attempt to open the text.
-    pub error: Option<ScriptError>,
-    /// Whether the user has edited the text, so that discarding it would lose work.
-    pub is_edited: bool,
-    /// The edited texts that a file or a run has replaced, oldest first.
-    replaced: Vec<String>,
-}
-
-impl ScriptDraft {
-    pub(in crate::store) fn edited(text: String) -> Self {
-        ScriptDraft { is_edited: !text.is_empty(), text, ..ScriptDraft::default() }
-    }
-
-    /// Takes the text that the user has typed.
-    pub(in crate::store) fn edit(&mut self, text: String) {
-        *self = ScriptDraft { replaced: std::mem::take(&mut self.replaced), ..Self::edited(text) };
-    }
-
-    /// Takes the text of a file or a run. An edited text is kept for [`Self::restore`].
-    pub(in crate::store) fn replace(&mut self, text: String) {
-        let previous = std::mem::replace(&mut self.text, text);
-        if std::mem::take(&mut self.is_edited) {
-            self.replaced.push(previous);
-        }
-        self.error = None;
-    }
-
-    pub fn can_restore(&self) -> bool {
-        !self.replaced.is_empty()
-    }
-
-    /// Brings back the text that was replaced last. If the user has edited its replacement, that
-    /// is kept too, and is restored after all the others.
-    pub(in crate::store) fn restore(&mut self) {
-        let Some(text) = self.replaced.pop() else {
-            return;
-        };
-        if self.is_edited {
-            self.replaced.insert(0, std::mem::take(&mut self.text));
-        }
-        self.edit(text);
-    }
-}
 
 /// The user's choices for the embed code in the share panel.
 #[derive(Clone, Debug, Default, PartialEq)]

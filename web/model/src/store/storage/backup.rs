@@ -20,7 +20,8 @@ pub(in crate::store) fn export(storage: &impl Storage, work: Work, open: &Lectur
         }
     }
     let line = |prefix: &str, text: String| format!("{prefix}{}\n", serde_json::Value::from(text));
-    let runs = saved_runs::export(storage, work.run_to_save());
+    let script = super::saved_script::to_save(&work.view.script);
+    let runs = saved_runs::export(storage, [work.run_to_save(), script]);
     let mut file = work.study.lesson_progress.serialize();
     file.extend(runs.into_iter().map(|run| line(RUN_PREFIX, run)));
     file.extend(lectures.into_iter().map(|lecture| line(LECTURE_PREFIX, lecture.text)));

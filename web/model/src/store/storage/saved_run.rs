@@ -3,6 +3,7 @@
 //! The text has header lines for the state of the screen, the lesson and the other branches, then a
 //! blank line, then the current branch as a script.
 mod branches;
+pub(in crate::store) mod fields;
 mod predict;
 #[cfg(test)]
 mod tests;
@@ -12,6 +13,7 @@ use crate::store::base::digest::Digest;
 use crate::store::base::lines::{LINE_END, LineWriter, Lines};
 use crate::store::base::saving::SaveState;
 use crate::store::run::RunState;
+use crate::store::run::client::ClientState;
 use crate::store::run::playback::Playback;
 use crate::store::run::setup::simulator_version;
 use crate::store::run::stored::StoredRun;
@@ -29,13 +31,13 @@ use timeline::{INPUT_LIMIT, Timeline};
 /// The first line of the text, which names the format and its version.
 const HEADER: &str = "raftglass-work 1";
 /// Maximum size of the text. Browsers store about five million characters per origin.
-const MAX_BYTES: usize = 4 << 20;
+pub(super) const MAX_BYTES: usize = 4 << 20;
 /// Maximum size of the previous runs that a reload keeps for Undo. They are written with each save.
 const MAX_PREVIOUS_BYTES: usize = 256 << 10;
 /// Replaces the newlines in a previous run, whose own lines can contain [`LINE_END`].
 const PREVIOUS_LINE_END: &str = "\u{2}";
 
-/// A serialized run that is about to be written to browser storage.
+/// A serialized run or a typed script that is about to be written to browser storage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RunToSave {
     /// Shared with the run, which might have moved to the undo history before it is saved.
@@ -44,7 +46,7 @@ pub struct RunToSave {
     pub text: Option<String>,
 }
 
-/// A serialized run that was read from browser storage.
+/// A serialized run or a typed script that was read from browser storage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SavedRun {
     /// The name under which the run is stored.
@@ -58,6 +60,7 @@ pub struct SavedRun {
 #[derive(Clone, Copy)]
 pub struct Work<'a> {
     pub(in crate::store) run: &'a RunState,
+    pub(in crate::store) client: &'a ClientState,
     pub(in crate::store) study: &'a StudyState,
     pub(in crate::store) view: &'a ViewState,
     pub(in crate::store) screen: Screen<'a>,
@@ -75,11 +78,13 @@ impl Work<'_> {
         self.has_user_work() || self.run.origin.is_user_script || self.view.script.is_edited
     }
 
-    /// Returns whether the user has applied an input, or answered a question of a practice set.
+    /// Returns whether the user has applied an input, typed into a field, or answered a question
+    /// of a practice set.
     fn has_user_work(&self) -> bool {
         let practice = self.study.practice.as_ref();
         let user = &self.run.user;
         user.has_input && !user.is_received
+            || self.has_typed_text()
             || practice.is_some_and(|it| !it.link.answers.is_empty())
     }
 
@@ -137,6 +142,7 @@ impl Work<'_> {
         lines.value("simulator", &(timeline.lab().version() as u64));
         lines.value("presenting", &self.view.presentation.presenting);
         lines.value("picture", &thumbnail::rows(timeline.lab()).join(" "));
+        fields::write(self, &mut lines);
         let mut text = format!("{HEADER}\n{}", lines.finish());
         if let Some(own) = self.study.own_slide {
             let _ = writeln!(text, "slide {}", own.index);

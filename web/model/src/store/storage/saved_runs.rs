@@ -1,4 +1,4 @@
-//! The list of saved runs in `localStorage`.
+//! The list of saved runs in `localStorage`. It has the typed scripts too.
 //!
 //! Saving a run overwrites the entry that it was last saved to or restored from, which is found by
 //! its text. If another tab has changed that entry since, the run gets a new entry, so both are
@@ -96,11 +96,11 @@ pub(super) fn save(storage: &impl Storage, run: &RunToSave, now_ms: u64) -> Resu
     Ok(())
 }
 
-/// Returns the stored value of each run, and the text of `current` unless that is among them.
-pub(super) fn export(storage: &impl Storage, current: Option<RunToSave>) -> Vec<String> {
+/// Returns the stored value of each entry, and the texts in `current` that are not among them.
+pub(super) fn export(storage: &impl Storage, current: [Option<RunToSave>; 2]) -> Vec<String> {
     let entries = entries(storage);
     let is_unsaved = |text: &String| entries.iter().all(|entry| entry.text != *text);
-    let unsaved = current.and_then(|run| run.text).filter(is_unsaved);
+    let unsaved = Vec::from_iter(current.into_iter().filter_map(|it| it?.text).filter(is_unsaved));
     let value =
         |Entry { text, saved_ms, .. }| saved_ms.map(|ms| with_time(&text, ms)).unwrap_or(text);
     unsaved.into_iter().chain(entries.into_iter().map(value)).collect()

@@ -2,6 +2,7 @@
 mod backup;
 mod long_runs;
 mod random;
+mod typed;
 
 use super::arrival::Arrival;
 use super::saved_runs::RESERVED_CHARS;

@@ -4,7 +4,8 @@ use crate::i18n::{args, keys};
 use crate::store::Store;
 use crate::store::base::scenarios::DEFAULT_SCENARIO;
 use crate::store::run::setup::Source;
-use crate::store::screen::view::{ScriptDraft, ViewState};
+use crate::store::screen::script_draft::ScriptDraft;
+use crate::store::screen::view::ViewState;
 use crate::view_model::Scene;
 use ::script::{Caption, ScriptError};
 use cluster::event::{Event, LabEvent};
@@ -163,7 +164,7 @@ fn caption_text(scene: Scene, caption: &Caption) -> String {
 pub fn panel(scene: Scene, view: &ViewState) -> ScriptPanelVm {
     let ScriptDraft { text, error, .. } = &view.script;
     let (error, can_restore) = (error.as_ref(), view.script.can_restore());
-    if let Some(link) = as_link(text) {
+    if let Some(link) = view.script.link() {
         let link_url = on_this_site(link, &view.app_url);
         return ScriptPanelVm {
             text: text.clone(),
@@ -181,14 +182,6 @@ pub fn panel(scene: Scene, view: &ViewState) -> ScriptPanelVm {
         lines: error.map_or_else(Vec::new, |error| lines_around(text, error.line)),
         problem: error.map(|error| describe_error(scene, error)),
     }
-}
-
-/// Returns the link if that is all of `text`. Mail programs add brackets, and browsers hide the
-/// scheme.
-fn as_link(text: &str) -> Option<&str> {
-    let word = text.trim().trim_matches(['<', '>', '"', '“', '”']);
-    let has_url_syntax = word.contains("://") || word.contains(['?', '#']);
-    (has_url_syntax && !word.contains(char::is_whitespace)).then_some(word)
 }
 
 /// Moves a link to the site of `app_url`, so that pasted text never leads to another host. Returns

@@ -49,6 +49,8 @@ pub struct NodePanelVm {
     pub membership: String,
     /// The possible membership changes.
     pub members: Vec<ActionVm>,
+    /// The text of the field for several changes at once.
+    pub typed_changes: String,
 }
 
 /// The context menu of a node.
@@ -168,5 +170,6 @@ pub fn node_panel(
         settings: settings.collect(),
         membership: actions::describe_membership(scene, &view),
         members: actions::membership_changes(scene, selection, &view),
+        typed_changes: client.membership_changes.clone(),
     })
 }

@@ -54,8 +54,14 @@ impl RunRecord {
 
     pub(in crate::store) fn write(&self, lines: &mut LineWriter) {
         let RunRecord { user, telling, undo_stack, random_faults } = self;
-        let UserActivity { has_moved, has_input, is_received, demonstrations, proposal_count } =
-            user;
+        let UserActivity {
+            has_moved,
+            has_input,
+            is_received,
+            demonstrations,
+            proposal_count,
+            has_typed: _,
+        } = user;
         lines.value("touched", has_moved);
         lines.value("changed", has_input);
         lines.flag("received", *is_received);
@@ -90,6 +96,8 @@ impl RunRecord {
         let changes = Change::offered(seed).into_iter().chain([Change::Seed(seed)]);
         RunRecord {
             user: UserActivity {
+                // The fields' own lines decide this, which a link does not have.
+                has_typed: false,
                 // The first releases did not save these two.
                 has_moved: lines.value("touched") != Some("false"),
                 has_input: lines.value("changed") != Some("false"),
