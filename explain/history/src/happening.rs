@@ -165,6 +165,11 @@ impl Happening {
             Input::Network(NetworkInput::Isolate { node }) => {
                 Happening::OnNode(keys::ROW_ISOLATE, node)
             }
+            Input::Network(NetworkInput::Partition { ref groups })
+                if groups.len() == 1 && step.lab.cuts().is_empty() =>
+            {
+                Happening::Heal
+            }
             Input::Network(NetworkInput::Partition { ref groups }) => {
                 Happening::Partition(groups.clone())
             }

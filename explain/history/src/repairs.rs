@@ -176,7 +176,7 @@ impl Repairs {
             {
                 self.of(node);
             }
-            Event::Network(NetworkEvent::Healed | NetworkEvent::LinkRestored { .. }) => {
+            Event::Network(ref event) if restores_links(event) => {
                 let nodes = step.lab.node_summaries();
                 for node in nodes.iter().filter(|it| it.log.last < committed) {
                     self.of(node.id);
@@ -270,4 +270,12 @@ struct Removal<'a> {
     node: NodeId,
     entries: &'a [EntryView],
     reason: TruncateReason,
+}
+
+/// Returns whether a node can reach another one again. A partition with one group only restores.
+fn restores_links(event: &NetworkEvent) -> bool {
+    match event {
+        NetworkEvent::Partitioned { groups } => groups.len() == 1,
+        _ => matches!(event, NetworkEvent::Healed | NetworkEvent::LinkRestored { .. }),
+    }
 }

@@ -295,7 +295,7 @@ pub enum Client {
 pub enum Command {
     /// Applies a simulator input.
     Input(Box<Input>),
-    /// Restores all cut links.
+    /// Repairs the network's faults, and keeps the user's settings of all links.
     Heal,
     /// Partitions the network as set up in the partition editor.
     Partition,

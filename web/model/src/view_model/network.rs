@@ -14,7 +14,8 @@ use crate::store::base::prefs::Tab;
 use crate::store::run::playback::Playback;
 use crate::store::run::selection::Selection;
 use crate::view_model::Scene;
-use cluster::input::{Input, LinkSettings, MessageInput, NetworkInput};
+use cluster::ClusterConfig;
+use cluster::input::{Input, LinkSettings, MessageInput, NetworkInput, Setting};
 use cluster::units::percent;
 use cluster::view::NetworkFault;
 use diagram::partition::connected_groups;
@@ -73,7 +74,8 @@ pub fn tab(scene: Scene, playback: &Playback, selection: &Selection, open: Tab) 
     NetworkTabVm { lists, list }
 }
 
-fn fault_vm(locale: Locale, fault: &NetworkFault) -> FaultVm {
+fn fault_vm(scene: Scene, fault: &NetworkFault) -> FaultVm {
+    let locale = scene.locale;
     match *fault {
         NetworkFault::Cut { from, to } => FaultVm {
             text: locale.format(keys::NETWORK_FAULT_CUT, &link_args(from, to)),
@@ -88,7 +90,18 @@ fn fault_vm(locale: Locale, fault: &NetworkFault) -> FaultVm {
             repair: Some(Input::Message(message, MessageInput::Release).into()),
         },
         NetworkFault::Rules { link, settings } => {
-            FaultVm { text: describe_link_settings(locale, link, &settings), repair: None }
+            let config = scene.lab().config().filter(|_| link.is_none());
+            let reset = |config: &ClusterConfig| LinkSettings {
+                delay_ms: Some(config.delay_ms),
+                loss: Some(config.loss),
+                duplication: Some(config.duplication),
+                reorder: Some(config.reorder),
+            };
+            FaultVm {
+                text: describe_link_settings(locale, link, &settings),
+                repair: config
+                    .map(|it| Input::Set(Setting::Link { link, settings: reset(it) }).into()),
+            }
         }
     }
 }
@@ -130,15 +143,14 @@ fn describe_link_settings(
 
 /// Returns the faults in the network. All cut links are combined into one fault.
 fn faults(scene: Scene) -> Vec<FaultVm> {
-    let locale = scene.locale;
     let faults = scene.lab().network_faults();
     let (links, others): (Vec<_>, Vec<_>) =
         faults.iter().partition(|fault| matches!(fault, NetworkFault::Cut { .. }));
     let cuts = match links[..] {
-        [link] => Some(fault_vm(locale, link)),
+        [link] => Some(fault_vm(scene, link)),
         _ => describe_cuts(scene).map(|text| FaultVm { text, repair: None }),
     };
-    let others = others.into_iter().map(|fault| fault_vm(locale, fault));
+    let others = others.into_iter().map(|fault| fault_vm(scene, fault));
     cuts.into_iter().chain(others).collect()
 }
 
@@ -201,7 +213,7 @@ mod tests {
         let mut store = Store::fresh();
         let settings = LinkSettings { loss: Some(250), ..LinkSettings::default() };
         let link = Some((1, 2));
-        store.reduce(Input::Set(cluster::input::Setting::Link { link, settings }));
+        store.reduce(Input::Set(Setting::Link { link, settings }));
         store.reduce(Input::Network(NetworkInput::Cut { from: 2, to: 3 }));
         assert_eq!(faults(store.scene()).len(), 2);
         assert!(fault_summary(store.scene()).is_some_and(|text| text.contains("25%")));

@@ -1,5 +1,6 @@
 //! Applies commands such as crash, isolate and restart to the cluster, and turns rejected inputs
 //! into notices.
+mod heal;
 mod rehearsed;
 mod rejection;
 mod split_vote;
@@ -38,7 +39,7 @@ impl Commands<'_> {
         self.selection.has_acted |= is_on_node_or_link(&command);
         match command {
             Command::Input(input) => self.player.apply_input(*input),
-            Command::Heal => self.player.apply_input(Input::Network(NetworkInput::Heal)),
+            Command::Heal => self.player.heal(),
             Command::Partition => self.apply_partition(),
             Command::ChangeMembership(text) => self.change_membership(&text),
             Command::Set { scope, name, text } => self.player.set_from_text(scope, name, &text),

@@ -2,6 +2,7 @@
 use super::*;
 use crate::action::{Hosts, Scope};
 use crate::view_model::menu::settings::Control;
+use cluster::input::{Input, NetworkInput};
 use raft_core::ProbeStrategy;
 
 /// Returns the name and the value of each row in Settings.
@@ -38,4 +39,38 @@ fn a_setting_that_starts_a_new_run_keeps_the_others() {
         let differing = before.iter().filter(|row| is_changed(row)).map(|(name, _)| name);
         assert_eq!(Vec::from_iter(differing), [&changed]);
     }
+}
+
+fn set(tab: &mut Tab, scope: Scope, name: &'static str, text: &str) {
+    play(tab, Command::Set { scope, name, text: text.to_owned() }, 0);
+}
+
+#[test]
+fn healing_repairs_every_fault_and_keeps_the_settings() {
+    let mut tab = Browser::default().open("keys=page&nodes=3");
+    set(&mut tab, Scope::Cluster, "delay", "30");
+    set(&mut tab, Scope::Cluster, "loss", "5");
+    let (settings, links) = (shown(&tab), tab.store.lab().links());
+    set(&mut tab, Scope::Link { from: 1, to: 2 }, "delay", "500");
+    play(&mut tab, Input::Network(NetworkInput::HoldLink { from: 1, to: 2, on: true }), 0);
+    play(&mut tab, Input::Network(NetworkInput::Isolate { node: 3 }), 3_000);
+    let faulty = tab.store.lab().links();
+
+    play(&mut tab, Command::Heal, 0);
+    assert_eq!((shown(&tab), tab.store.lab().links()), (settings.clone(), links));
+    assert!(seen(&tab.store)[0].1.starts_with("All links are restored."));
+    assert_same_screen(&tab, &receive(&tab), "a link");
+    play(&mut tab, Command::Heal, 0);
+    assert_eq!(tab.store.notice_keys(), [crate::i18n::keys::NOTICE_HEAL_KEEPS_SETTINGS]);
+    assert_eq!(shown(&tab), settings);
+    tab.act(Run::Undo);
+    assert_eq!(tab.store.lab().links(), faulty);
+}
+
+#[test]
+fn healing_restores_links_that_lose_every_message() {
+    let mut tab = Browser::default().open("keys=page&nodes=3");
+    set(&mut tab, Scope::Cluster, "loss", "100");
+    play(&mut tab, Command::Heal, 0);
+    assert!(tab.store.lab().links().iter().all(|link| link.loss == 0));
 }
