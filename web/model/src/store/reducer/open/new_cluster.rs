@@ -1,4 +1,4 @@
-//! The settings that take a new run. Changing one of them changes no other.
+//! The settings that take a new run. Changing one keeps the others that the user has chosen.
 
 use crate::action::Hosts;
 use crate::i18n::keys;
@@ -14,13 +14,16 @@ use raft_core::ProbeStrategy;
 const ELECTION: &str = "run until leader\nrun until quiet\n";
 
 impl Store {
-    /// Starts a cluster of this size that has just elected a leader. The settings of a built-in
-    /// scenario stay behind with it, unless the user has changed one.
+    /// Returns the settings that the user has chosen, without those of a scenario or a lesson.
+    fn own_settings(&self) -> Option<ClusterConfig> {
+        let is_scenario = matches!(self.run.setup.source, Source::BuiltIn(_));
+        self.run.own_settings(is_scenario || self.study.lesson.is_some())
+    }
+
+    /// Starts a cluster of this size that has just elected a leader.
     pub(super) fn set_nodes(&mut self, nodes: u64) {
         let nodes = nodes.clamp(*NODE_COUNTS.start(), *NODE_COUNTS.end());
-        let is_scenario = matches!(self.run.setup.source, Source::BuiltIn(_));
-        let is_own = !is_scenario || !self.run.changed_settings().is_empty();
-        match self.run.cluster_settings().filter(|it| is_own && !are_default(it)) {
+        match self.own_settings().filter(|it| !are_default(it)) {
             Some(settings) => self.open_cluster(settings, nodes, ELECTION),
             None => self.open_default_cluster(nodes),
         }
@@ -35,7 +38,7 @@ impl Store {
 
     /// Starts an empty cluster. Undo returns to the current run.
     pub(super) fn set_hosts(&mut self, hosts: Hosts) {
-        let Some(mut settings) = self.run.cluster_settings() else { return };
+        let Some(mut settings) = self.own_settings() else { return };
         settings.bootstrap = hosts.bootstrap;
         settings.host = if hosts.is_server { HostKind::EtcdServer } else { HostKind::Raftexample };
         let ends_async_writes = hosts.is_server && std::mem::take(&mut settings.async_writes);

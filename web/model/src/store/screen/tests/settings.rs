@@ -74,3 +74,34 @@ fn healing_restores_links_that_lose_every_message() {
     play(&mut tab, Command::Heal, 0);
     assert!(tab.store.lab().links().iter().all(|link| link.loss == 0));
 }
+
+#[test]
+fn a_new_cluster_has_the_users_settings_and_none_of_the_scenario() {
+    let server = Run::NewCluster(Hosts { bootstrap: false, is_server: true });
+    for query in ["", "&scenario=flaky-network&step=9", "&scenario=failover", "&scenario=figure-8"]
+    {
+        for action in [server.clone(), Run::SetNodes(5)] {
+            let [from_scenario, from_defaults] = [query, "&nodes=5"].map(|query| {
+                let mut tab = Browser::default().open(&format!("keys=page{query}"));
+                set(&mut tab, Scope::Cluster, "delay", "30");
+                set(&mut tab, Scope::Cluster, "retries", "2");
+                play(&mut tab, action.clone(), 0);
+                let mut rows = shown(&tab);
+                rows.retain(|(name, _)| !["seed", "nodes"].contains(name));
+                rows
+            });
+            assert_eq!(from_scenario, from_defaults, "{query} {action:?}");
+            assert!(from_scenario.contains(&("delay", "30".to_owned())), "{from_scenario:?}");
+        }
+    }
+}
+
+#[test]
+fn a_write_to_a_new_etcd_cluster_from_the_start_page_is_applied() {
+    let mut tab = Browser::default().open("keys=page");
+    play(&mut tab, Run::NewCluster(Hosts { bootstrap: false, is_server: true }), 0);
+    play(&mut tab, Run::NewCluster(Hosts { bootstrap: true, is_server: true }), 0);
+    play(&mut tab, crate::action::Client::ProposeDraft, 0);
+    play(&mut tab, Time::Skip, 0);
+    assert!(tab.store.lab().nodes().iter().all(|node| node.kv.len() == 1));
+}
