@@ -36,8 +36,8 @@ fn card_text(card: &str, has_spoilers: bool) -> String {
     let mut sections = rest.split("\n### ");
     let mut text = sections.next().unwrap_or_default().to_owned();
     for (heading, body) in sections.filter_map(|section| section.split_once('\n')) {
-        // Only the speaker sees the notes.
-        if !has_spoilers && heading.trim() != "Notes" {
+        // Only the speaker sees the notes, and what a goal is missing is filled in from a run.
+        if !has_spoilers && heading.trim() != "Notes" && !heading.starts_with("Missing") {
             text += body;
         }
     }

@@ -188,6 +188,13 @@ mod tests {
     }
 
     #[test]
+    fn no_result_has_a_placeholder() {
+        for locale in ["en", "zh"] {
+            assert_eq!(results(locale, "{"), []);
+        }
+    }
+
+    #[test]
     fn an_excerpt_is_cut_between_characters_around_the_match() {
         let text = "日".repeat(200) + "Raft" + &"志".repeat(200);
         let shown = excerpt(&text, "raft");
