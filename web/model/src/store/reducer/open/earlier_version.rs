@@ -1,25 +1,30 @@
 //! Says that a run uses an earlier version of the simulator, and replays it under today's.
 
-use crate::action::{Panel, Run};
+use crate::action::Run;
 use crate::i18n::keys;
 use crate::store::Store;
-use crate::store::base::notice::Offer;
+use crate::store::base::notice::{NoticeText, Offer};
 use cluster::SimulatorVersion;
 use course::link::Link;
 
 impl Store {
-    /// Lessons, practice sets and embeds are left alone, because their texts and questions fit
-    /// the run as it is.
+    /// Shows a notice if the run has an earlier version. Lessons, practice sets and figures get
+    /// none, because their texts and questions fit the run as it is.
     pub(in crate::store) fn report_earlier_version(&mut self) {
-        let version = self.lab().cluster().map(|cluster| cluster.config().version);
-        let is_own_run = self.study.lesson.is_none()
-            && self.study.practice.is_none()
-            && self.offers().panels.reachable.has(Panel::Script);
-        if let Some(version) = version.filter(|it| *it < SimulatorVersion::default() && is_own_run)
-        {
-            let args = vec![("version", (version as u64).to_string())];
+        let version = self.lab().version();
+        let is_prepared = self.study.lesson.is_some()
+            || self.study.practice.is_some()
+            || self.view.requested_figure.is_wanted;
+        if is_prepared || self.lab().cluster().is_none() || version == SimulatorVersion::default() {
+            return;
+        }
+        let args = vec![("version", (version as u64).to_string())];
+        if self.offers().actions.accepts_input {
             let replay = Offer::new(keys::NOTICE_REPLAY_CURRENT, Run::ReplayInCurrentVersion);
             self.view.notices.show_offer(keys::NOTICE_EARLIER_VERSION, args, replay);
+        } else {
+            let notice = NoticeText::info(keys::NOTICE_EARLIER_VERSION, args);
+            self.view.notices.show_combined(vec![notice]);
         }
     }
 
@@ -53,6 +58,20 @@ mod tests {
         assert!(!store.notice_keys().contains(&keys::NOTICE_EARLIER_VERSION));
         store.complete(Run::Undo);
         assert!(!has_x(&store));
+    }
+
+    #[test]
+    fn an_embed_says_so_too_unless_it_is_a_figure() {
+        let notice = |option| {
+            let options = [("scenario", "failover"), ("step", "1000"), option];
+            let store = Store::with_options(&options);
+            store.view.notices.list().iter().map(|it| (it.key, it.offer.is_some())).collect()
+        };
+        let [full, read_only, figure]: [Vec<_>; 3] =
+            [("theme", "dark"), ("controls", "none"), ("figure", "")].map(notice);
+        assert_eq!(full, [(keys::NOTICE_EARLIER_VERSION, true)]);
+        assert_eq!(read_only, [(keys::NOTICE_EARLIER_VERSION, false)]);
+        assert_eq!(figure, []);
     }
 
     #[test]
