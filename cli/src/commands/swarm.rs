@@ -115,7 +115,7 @@ fn play_seed(seed: u64, shared: &Shared) {
         Some(rule) => {
             (RandomRun::new(seed, Recipe::Hunt(Hunt::for_rule(rule)), rule_off), HUNT_LENGTH)
         }
-        None => (RandomRun::on_any_host(seed), RUN_LENGTH),
+        None => (RandomRun::from_any_start(seed), RUN_LENGTH),
     };
     let panic = panics::catch_with_location(|| run.play(length)).err();
     shared.events.fetch_add(run.event_count(), Relaxed);

@@ -6,6 +6,7 @@ mod arrivals;
 mod config;
 mod hunt;
 mod inputs;
+mod logs;
 mod machines;
 mod plans;
 mod search;
@@ -14,6 +15,7 @@ mod shrinking;
 pub use config::{machines_config, random_hosts};
 pub use hunt::Hunt;
 pub use inputs::{last_message_id, random_input};
+pub use logs::random_logs;
 pub use machines::{random_machine_input, recovery};
 pub use search::{Found, Search, SearchSpace};
 pub use shrinking::{shrink, shrink_violation};
@@ -87,6 +89,14 @@ impl RandomRun {
     /// [random hosts](random_hosts). Replay the inputs on a clone of the new run's cluster.
     pub fn on_any_host(seed: u64) -> Self {
         Self::adjusted(seed, Recipe::Everything, None, |config| random_hosts(seed, config))
+    }
+
+    /// Works like [`on_any_host`](Self::on_any_host), and also picks [initial logs](random_logs).
+    pub fn from_any_start(seed: u64) -> Self {
+        Self::adjusted(seed, Recipe::Everything, None, |config| {
+            random_hosts(seed, config);
+            random_logs(seed, config);
+        })
     }
 
     /// Works like [`new`](Self::new), and lets `adjust` change the random configuration.

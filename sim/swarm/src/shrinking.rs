@@ -176,6 +176,13 @@ impl<F: Fn(&ClusterConfig, &[Input]) -> bool> Shrinker<F> {
             let last = (config.voters.len() + config.learners.len()) as u64;
             config.voters.retain(|node| *node != last);
             config.learners.retain(|node| *node != last);
+            // The lines of the other disks take their members from `cluster`.
+            config.disks.retain(|disk| disk.node != last);
+            for disk in &mut config.disks {
+                let members = &mut disk.snapshot.conf_state;
+                members.voters.retain(|node| *node != last);
+                members.learners.retain(|node| *node != last);
+            }
         });
         simpler |= self.simplify_by(|config| config.seed = 1);
         for setting in script::settings() {

@@ -69,7 +69,7 @@ fn coverage_label(event: &Event) -> Option<&'static str> {
 #[test]
 fn random_runs_violate_no_invariant() {
     let runs = sweep::map(sweep::seeds(1_000), |seed| {
-        let mut run = RandomRun::on_any_host(seed);
+        let mut run = RandomRun::from_any_start(seed);
         let mut labels = Vec::new();
         for _ in 0..RUN_LENGTH {
             labels.extend(run.step().iter().filter_map(coverage_label));
