@@ -147,8 +147,8 @@ texts! {
         /// The node did not campaign because a committed membership change is not applied yet.
         CannotCampaign { id: NodeId, term: Term } =>
             "{id:x} cannot campaign at term {term} since there are still pending configuration changes to apply";
-        /// The node committed a membership change because its log has a later one. etcd has no such
-        /// line.
+        /// The node committed a membership change because its log has a later one. Only replays of
+        /// earlier runs have this line, with the `laboratory` feature.
         ImpliedCommit { id: NodeId, index: Index } =>
             "{id:x} committed the configuration change at index {index} because a later one follows it";
         /// The leader stepped down because it did not hear from a quorum.

@@ -9,9 +9,10 @@ pub enum Fix {
     /// persisted. Otherwise a candidate that crashes can campaign again in the same term with a
     /// shorter log, and count a vote that was granted to the longer one (etcd-io/raft#551).
     PersistBeforeCampaign,
-    /// A node whose log has several uncommitted membership changes commits all but the last, and
-    /// applies them before it campaigns. Otherwise it can be elected by a configuration that is two
-    /// changes old, whose majority need not overlap with the current one (etcd-io/raft#558).
+    /// A candidate whose log has several uncommitted membership changes also needs a quorum of the
+    /// voters after the last but one. As the leader, it applies that change before it commits any
+    /// later entry. Otherwise it can be elected by a configuration that is two changes old, whose
+    /// majority need not overlap with the current one (etcd-io/raft#558).
     OneUnappliedChange,
     /// In a joint configuration, a leader refuses an empty change that has a transition. Such a
     /// change does not leave the configuration, and etcd panics on every node that applies it.

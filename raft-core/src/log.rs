@@ -383,13 +383,13 @@ impl<S: Storage> RaftLog<S> {
         false
     }
 
-    /// Returns the indexes of the membership changes after the commit index.
-    pub(crate) fn uncommitted_conf_changes(&self) -> Vec<Index> {
+    /// Returns the membership changes after the commit index.
+    pub(crate) fn uncommitted_conf_changes(&self) -> Vec<Entry> {
         let tail = expect_read(self.span(self.committed + 1, self.last_index() + 1, NO_LIMIT));
         let changes = tail
             .iter()
             .filter(|e| e.entry_type != EntryType::EntryNormal);
-        changes.map(|e| e.index).collect()
+        changes.cloned().collect()
     }
 
     /// Returns the indexes that log lines show.

@@ -23,6 +23,7 @@ use crate::types::{Index, NONE, NodeId, Term};
 mod access;
 mod election;
 mod membership;
+mod outdated_config;
 mod proposal;
 mod reads;
 mod replication;
@@ -71,6 +72,8 @@ pub struct Raft<S> {
     /// Highest index at which an unapplied membership change might be. The leader accepts another
     /// change only after this index is applied.
     pending_conf_index: Index,
+    /// Highest index that a new leader may commit before it has applied that entry.
+    commit_limit: Option<Index>,
     disable_conf_change_validation: bool,
     /// Payload size of the uncommitted entries in a leader's log. It may be an underestimate.
     uncommitted_size: u64,
@@ -96,6 +99,9 @@ pub struct Raft<S> {
     /// Whether etcd's two fixes for stale reads apply. Only the `laboratory` feature can clear it.
     has_read_fixes: bool,
     fixes: Fixes,
+    /// Whether [`Fix::OneUnappliedChange`](crate::Fix) has its earlier, unsafe form. Only the
+    /// `laboratory` feature can set it.
+    commits_implied_changes: bool,
     pub(crate) async_storage_writes: bool,
     prng: Prng,
     /// Reads that wait for the first commit of the leader's term.
@@ -159,6 +165,7 @@ impl<S: Storage> Raft<S> {
             lead: NONE,
             lead_transferee: NONE,
             pending_conf_index: 0,
+            commit_limit: None,
             disable_conf_change_validation: config.disable_conf_change_validation,
             uncommitted_size: 0,
             read_only: ReadOnly::new(config.read_only_option),
@@ -176,6 +183,7 @@ impl<S: Storage> Raft<S> {
             appends_no_op: true,
             has_read_fixes: true,
             fixes: Fixes::default(),
+            commits_implied_changes: false,
             async_storage_writes: config.async_storage_writes,
             prng: Prng::new(config.election_seed, config.id),
             pending_read_index_messages: Vec::new(),
@@ -311,6 +319,7 @@ impl<S: Storage> Raft<S> {
             }
         }
         self.pending_conf_index = 0;
+        self.commit_limit = None;
         self.uncommitted_size = 0;
         self.read_only = ReadOnly::new(self.read_only.option);
     }
@@ -382,6 +391,7 @@ impl<S: Storage> Raft<S> {
         // change. Waiting until the whole log is applied is
         // cheaper than scanning it.
         self.pending_conf_index = self.log.last_index();
+        self.set_commit_limit();
         if self.appends_no_op {
             let empty_ent = Entry::default();
             let accepted = self.append_entry(&mut [empty_ent]);

@@ -253,7 +253,14 @@ impl<S: Storage> RawNode<S> {
                 self.raft.check_self_addressed(message)?;
             }
         }
-        let is_member = || self.raft.trk.progress.contains(message.from);
+        let trk = &self.raft.trk;
+        let is_member = || {
+            let is_asked = message.msg_type.is_vote_or_response()
+                && trk
+                    .implied_voters()
+                    .is_some_and(|it| it.contains(message.from));
+            is_asked || trk.progress.contains(message.from)
+        };
         if message.msg_type.is_response() && !from_thread && !is_member() {
             return Err(Error::StepPeerNotFound);
         }

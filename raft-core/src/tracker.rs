@@ -1,7 +1,7 @@
 //! Tracks the active configuration, the votes, and the leader's view of each follower (etcd's
 //! `tracker` package).
 
-use crate::quorum::VoteResult;
+use crate::quorum::{JointConfig, VoteResult};
 use crate::raftpb::ConfState;
 use crate::rules::Rules;
 use crate::types::NodeId;
@@ -27,6 +27,8 @@ pub struct ProgressTracker {
     pub(crate) config: TrackerConfig,
     pub(crate) progress: ProgressMap,
     pub(crate) votes: BTreeMap<NodeId, bool>,
+    /// The further voters whose quorum the current election needs.
+    pub(crate) implied_voters: Option<JointConfig>,
     pub(crate) max_inflight: usize,
     pub(crate) max_inflight_bytes: u64,
     /// The enabled safety rules, some of which determine what counts as a quorum.
@@ -41,6 +43,7 @@ impl ProgressTracker {
             config: TrackerConfig::default(),
             progress: ProgressMap::default(),
             votes: BTreeMap::new(),
+            implied_voters: None,
             max_inflight,
             max_inflight_bytes,
             rules: Rules::default(),
@@ -69,6 +72,21 @@ impl ProgressTracker {
     /// granted.
     pub fn votes(&self) -> &BTreeMap<NodeId, bool> {
         &self.votes
+    }
+
+    /// Returns the voters that uncommitted membership changes imply, if the current election also
+    /// needs a quorum of those. See [`Fix::OneUnappliedChange`](crate::Fix::OneUnappliedChange).
+    pub fn implied_voters(&self) -> Option<&JointConfig> {
+        self.implied_voters.as_ref()
+    }
+
+    /// Returns the nodes whose votes the current election counts, in ascending order.
+    pub fn electorate(&self) -> Vec<NodeId> {
+        let mut voters = self.config.voters.ids();
+        if let Some(implied) = &self.implied_voters {
+            voters = voters.iter().chain(implied.ids().iter()).collect();
+        }
+        voters.iter().collect()
     }
 
     /// Returns the active configuration in the form that snapshots store (etcd `ConfState`).
@@ -134,6 +152,7 @@ impl ProgressTracker {
 
     pub(crate) fn reset_votes(&mut self) {
         self.votes.clear();
+        self.implied_voters = None;
     }
 
     /// Records a vote response. Only a node's first response counts (etcd `RecordVote`).

@@ -44,29 +44,82 @@ fn with_uncommitted_changes(changes: &[&str], configure: impl Fn(&mut Config)) -
     Cluster::from_storages((1..=5).map(|id| (id, storage(id))), configure)
 }
 
-#[test]
-fn a_node_applies_all_but_its_last_change_before_it_campaigns() {
-    let mut cluster = with_uncommitted_changes(&["v4", "v5"], |_| ());
-    cluster.node_mut(1).campaign().unwrap();
-    assert_eq!((cluster.state(1), cluster.committed(1)), (Follower, 1));
+/// Lets a node campaign while only `connected` can exchange messages.
+fn campaign_among(cluster: &mut Cluster, id: u64, connected: &[u64]) {
+    cluster.isolated = (1..=5).filter(|it| !connected.contains(it)).collect();
+    cluster.node_mut(id).campaign().unwrap();
     cluster.run();
-    let voters = cluster.node(1).raft().trk().config().to_string();
-    assert_eq!(voters, "voters=(1 2 3 4)");
-    // n1 has the longest log, so the cluster would stall if n1 never campaigned.
-    cluster.elect(1);
-    assert_eq!(cluster.state(1), Leader);
 }
 
 #[test]
-fn one_change_or_changes_without_validation_imply_no_commit() {
-    let unvalidated = |config: &mut Config| config.disable_conf_change_validation = true;
-    for mut cluster in [
-        with_uncommitted_changes(&["v4"], |_| ()),
-        with_uncommitted_changes(&["v4", "v5"], unvalidated),
-    ] {
-        cluster.node_mut(1).campaign().unwrap();
-        assert_eq!((cluster.state(1), cluster.committed(1)), (Candidate, 0));
+fn two_uncommitted_changes_need_a_majority_before_and_after_the_first() {
+    for (pre_vote, validates) in [(false, true), (true, true), (false, false)] {
+        for (connected, wins) in [
+            (&[1, 2][..], false),
+            (&[1, 4, 5], false),
+            (&[1, 2, 5], false),
+            (&[1, 2, 3], true),
+            // n1 does not know n4 as a member yet.
+            (&[1, 2, 4], true),
+        ] {
+            let mut cluster = with_uncommitted_changes(&["v4", "v5"], |config| {
+                config.pre_vote = pre_vote;
+                config.disable_conf_change_validation = !validates;
+            });
+            campaign_among(&mut cluster, 1, connected);
+            let outcome = (cluster.state(1) == Leader, cluster.committed(1));
+            assert_eq!(outcome, (wins, if wins { 3 } else { 0 }), "{connected:?}");
+        }
     }
+}
+
+#[test]
+fn the_outdated_voters_commit_nothing_after_the_first_change() {
+    let mut cluster = with_uncommitted_changes(&["v4", "v5"], |_| ());
+    cluster.node_mut(1).campaign().unwrap();
+    while cluster.state(1) != Leader {
+        assert!(cluster.round());
+    }
+    cluster.node_mut(1).read_index("read");
+    cluster.isolated = [3, 4, 5].into();
+    cluster.run();
+    assert_eq!((cluster.committed(1), cluster.reads.len()), (1, 0));
+
+    cluster.isolated.remove(&4);
+    cluster.tick(1, 1);
+    cluster.run();
+    assert_eq!((cluster.committed(1), cluster.reads.len()), (3, 1));
+}
+
+#[test]
+fn changes_that_imply_no_other_voters_need_only_the_usual_majority() {
+    for changes in [&["v4"][..], &["l4", "l5"], &["l4", "v4"]] {
+        let mut cluster = with_uncommitted_changes(changes, |_| ());
+        campaign_among(&mut cluster, 1, &[1, 2]);
+        assert_eq!(cluster.committed(1), changes.len() as u64 + 1);
+    }
+}
+
+#[test]
+fn a_follower_commits_no_change_of_a_leader_without_validation_by_itself() {
+    let storages = (1..=5).map(|id| (id, storage_with_log(5, &[], 0)));
+    let mut cluster = Cluster::from_storages(storages, |config| {
+        config.disable_conf_change_validation = config.id == 1;
+    });
+    cluster.elect(1);
+    cluster.isolated = [3, 4, 5].into();
+    cluster.propose_conf_change(1, v2("r5"));
+    cluster.propose_conf_change(1, v2("r4"));
+    assert_eq!(cluster.log_terms(2), [1, 1, 1]);
+
+    campaign_among(&mut cluster, 2, &[2]);
+    assert_eq!(cluster.committed(2), 1);
+    campaign_among(&mut cluster, 3, &[3, 4, 5]);
+    cluster.isolated.clear();
+    cluster.tick(3, 1);
+    cluster.run();
+    assert_eq!(cluster.log_terms(2), cluster.log_terms(3));
+    assert_eq!(cluster.node(2).raft().trk().voter_nodes(), [1, 2, 3, 4, 5]);
 }
 
 /// Proposes an empty change with a transition in a joint configuration, and returns the type of the
@@ -102,8 +155,8 @@ fn without_its_fix_a_node_has_each_bug() {
 
     let cluster = with_uncommitted_changes(&["v4", "v5"], |_| ());
     let mut cluster = without(cluster, Fix::OneUnappliedChange);
-    cluster.node_mut(1).campaign().unwrap();
-    assert_eq!((cluster.state(1), cluster.committed(1)), (Candidate, 0));
+    campaign_among(&mut cluster, 1, &[1, 2]);
+    assert_eq!((cluster.state(1), cluster.committed(1)), (Leader, 3));
 
     let cluster = without(Cluster::with_leader(3), Fix::RefuseEmptyTransition);
     assert_eq!(empty_transition(cluster), EntryType::EntryConfChangeV2);

@@ -7,8 +7,8 @@ use std::io::Write;
 
 /// Returns the URL fragment that opens `script` at its first step.
 pub(crate) fn script_link(script: &str) -> String {
-    // `+5` stands for version 5 of the simulator.
-    let text = format!("{}+5\n0\n\n{script}", env!("CARGO_PKG_VERSION"));
+    // `+6` stands for version 6 of the simulator.
+    let text = format!("{}+6\n0\n\n{script}", env!("CARGO_PKG_VERSION"));
     let mut encoder = ZlibEncoder::new(Vec::new(), Compression::best());
     let compressed = encoder.write_all(text.as_bytes()).and_then(|()| encoder.finish());
     format!("#r1.{}", URL_SAFE_NO_PAD.encode(compressed.unwrap_or_default()))

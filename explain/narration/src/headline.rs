@@ -74,6 +74,7 @@ const HEADLINE_RULES: &[HeadlineRule] = &[
     repair::conflict_truncated,
     replication::committed_entries_appended,
     elections::commit_implied,
+    commits::commit_limited,
     commits::durable_on_quorum,
     inheritance::quorum_without_leader,
     inheritance::inherited_entries_committed,

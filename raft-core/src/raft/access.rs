@@ -127,6 +127,13 @@ impl<S: Storage> Raft<S> {
         self.async_storage_writes && self.fixes.has(Fix::PersistBeforeCampaign)
     }
 
+    /// Returns the highest index that the leader may commit for now, if there is a limit. It is the
+    /// last but one of several membership changes that were uncommitted at the election. The limit
+    /// ends when that change is applied. See [`Fix::OneUnappliedChange`].
+    pub fn commit_limit(&self) -> Option<Index> {
+        self.commit_limit
+    }
+
     /// Returns the confirmed reads that the next `Ready` will contain.
     pub fn read_states(&self) -> &[ReadState] {
         &self.read_states
@@ -209,6 +216,15 @@ impl<S: Storage> Raft<S> {
     #[cfg(feature = "laboratory")]
     pub fn set_fix(&mut self, fix: Fix, on: bool) {
         self.fixes.set(fix, on);
+    }
+
+    /// Sets whether [`Fix::OneUnappliedChange`] has its earlier form, to replay a run that was
+    /// recorded with it. Instead of campaigning, the node then commits all but the last membership
+    /// change in its log, which is unsafe unless every leader has validated them. Requires the
+    /// `laboratory` feature.
+    #[cfg(feature = "laboratory")]
+    pub fn set_commits_implied_changes(&mut self, on: bool) {
+        self.commits_implied_changes = on;
     }
 
     /// Stops returning committed entries to apply, as etcd does when `MaxSizePerMsg` and

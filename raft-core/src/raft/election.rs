@@ -41,7 +41,7 @@ impl<S: Storage> Raft<S> {
             self.events.push(RaftEvent::Unpromotable { id });
             return;
         }
-        // etcd does not look beyond the commit index (bug 558).
+        // Only for replaying simulator version 5.
         if let Some(index) = self.implied_commit() {
             self.commit_implied(index);
         }
@@ -55,10 +55,11 @@ impl<S: Storage> Raft<S> {
     }
 
     /// Returns whether this node can become leader: it is a voter and has no unstable snapshot
-    /// (etcd `promotable`).
+    /// (etcd `promotable`). A learner whose log implies its promotion counts as a voter.
     pub(super) fn promotable(&self) -> bool {
         let progress = self.trk.progress.get(self.id);
-        progress.is_some_and(|progress| !progress.is_learner) && !self.log.has_unstable_snapshot()
+        !self.log.has_unstable_snapshot()
+            && progress.is_some_and(|progress| !progress.is_learner || self.is_implied_voter())
     }
 
     /// Becomes a candidate or pre-candidate and requests a vote from every voter (etcd `campaign`).
@@ -82,7 +83,8 @@ impl<S: Storage> Raft<S> {
             _ => Payload::nil(),
         };
         let last = self.log.last_entry_id();
-        for to in self.trk.voter_nodes() {
+        self.require_implied_voters();
+        for to in self.trk.electorate() {
             if to == id {
                 // The own vote counts once it is persisted.
                 self.send(Message {

@@ -4,13 +4,11 @@ use super::Raft;
 use crate::confchange::Changer;
 use crate::errors::ConfChangeError;
 use crate::event::RaftEvent;
-use crate::fixes::Fix;
 use crate::raftpb::{ConfChangeV2, ConfState, Entry, EntryType, Message, MessageType, Payload};
 use crate::ready::StateType;
 use crate::storage::Storage;
 use crate::tracker::{ProgressMap, TrackerConfig};
-use crate::types::{Index, NONE};
-use crate::unrecorded;
+use crate::types::NONE;
 
 impl<S: Storage> Raft<S> {
     /// Applies a committed membership change (etcd `applyConfChange`). Returns an error for an
@@ -84,26 +82,6 @@ impl<S: Storage> Raft<S> {
             self.abort_leader_transfer();
         }
         cs
-    }
-
-    /// Returns the index of the last but one membership change in the log, if the node does not
-    /// know that it is committed. It is committed, because a leader that validates changes appends
-    /// one only after it has applied the previous one. A crash can lose the commit index that
-    /// arrived with the later change.
-    pub(super) fn implied_commit(&self) -> Option<Index> {
-        if self.disable_conf_change_validation || !self.fixes.has(Fix::OneUnappliedChange) {
-            return None;
-        }
-        // The recorded calls of an ordinary election are etcd's.
-        unrecorded(|| self.log.uncommitted_conf_changes().into_iter().nth_back(1))
-    }
-
-    /// Advances the commit index to the result of [`implied_commit`](Self::implied_commit).
-    pub(super) fn commit_implied(&mut self, index: Index) {
-        let committed = self.log.commit_to(index);
-        debug_assert!(committed.is_ok(), "the log has entry {index}");
-        let id = self.id;
-        self.events.push(RaftEvent::ImpliedCommit { id, index });
     }
 
     /// Proposes to leave the joint configuration, and logs whether the proposal was accepted. It is

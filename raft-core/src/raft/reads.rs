@@ -44,7 +44,8 @@ impl<S: Storage> Raft<S> {
     /// `releasePendingReadIndexMessages`).
     #[cfg_attr(feature = "calls", traced(etcd = releasePendingReadIndexMessages))]
     pub(super) fn release_pending_read_index_messages(&mut self) {
-        if self.pending_read_index_messages.is_empty() {
+        let is_limited = self.commit_limit.is_some();
+        if self.pending_read_index_messages.is_empty() || is_limited {
             return;
         }
         if !self.committed_entry_in_current_term() {

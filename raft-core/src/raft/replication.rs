@@ -160,6 +160,11 @@ impl<S: Storage> Raft<S> {
         } else {
             self.log.term_or_zero(index)
         };
+        if let Some(limit) = self.commit_limit
+            && index > limit
+        {
+            return self.commit_up_to(limit, EntryId { term, index });
+        }
         self.log.maybe_commit(EntryId { term, index })
     }
 

@@ -51,6 +51,9 @@ impl<S: Storage> Raft<S> {
         let old_applied = self.log.applied;
         let new_applied = max(index, old_applied);
         self.log.applied_to(new_applied, size);
+        if self.commit_limit.is_some_and(|it| it <= new_applied) {
+            self.lift_commit_limit();
+        }
         if self.trk.config.auto_leave
             && new_applied >= self.pending_conf_index
             && self.state == StateType::Leader

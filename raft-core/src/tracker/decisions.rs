@@ -48,10 +48,20 @@ impl ProgressTracker {
         self.vote_result(&votes) == VoteResult::VoteWon
     }
 
+    /// Returns the outcome of a vote. It stays pending while the active configuration has won it
+    /// but the [implied voters](Self::implied_voters) have not.
+    pub(super) fn vote_result(&self, votes: &BTreeMap<NodeId, bool>) -> VoteResult {
+        use VoteResult::{VotePending, VoteWon};
+        match (self.own_vote_result(votes), &self.implied_voters) {
+            (VoteWon, Some(implied)) if implied.vote_result(votes) != VoteWon => VotePending,
+            (result, _) => result,
+        }
+    }
+
     /// Returns the outcome of a vote, which is lost if the incoming or the outgoing voters lost it
     /// and won if both sets won it. Only the sets in [`deciding_halves`](Self::deciding_halves)
     /// count.
-    pub(super) fn vote_result(&self, votes: &BTreeMap<NodeId, bool>) -> VoteResult {
+    fn own_vote_result(&self, votes: &BTreeMap<NodeId, bool>) -> VoteResult {
         use VoteResult::{VoteLost, VotePending, VoteWon};
         if self.rules.all_hold() {
             return self.config.voters.vote_result(votes);

@@ -235,7 +235,7 @@ texts! {
         LaterRule {
             /// The rule.
             rule: Rule,
-        } => "the rule {rule} needs simulator version 5";
+        } => "the rule {rule} needs simulator version 5 or later";
         /// All members are learners.
         NoVoter => "a cluster needs at least one voter";
         /// `raft-core` rejects its part of the configuration.
@@ -476,6 +476,7 @@ impl HostConfig {
     /// Gives `raft` the fixes that the simulator's version has and no rule switches off.
     pub(crate) fn set_fixes(&self, raft: &mut Raft<HostStorage>) {
         raft.set_read_fixes(self.version.has_read_fixes());
+        raft.set_commits_implied_changes(self.version.commits_implied_changes());
         for fix in Fix::ALL {
             let is_off = self.rules.off().any(|rule| rule.fix() == Some(*fix));
             raft.set_fix(*fix, self.version.has_open_bug_fixes() && !is_off);

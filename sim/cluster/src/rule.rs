@@ -63,8 +63,8 @@ pub const MEANINGS: [&str; 14] = [
     "a node persists its vote (Figure 2)",
     "with asynchronous writes, a candidate requests votes only after it has persisted its term \
      and log. etcd and simulator versions 1 to 4 lack this rule",
-    "a node applies all but the last membership change in its log before it campaigns. etcd and \
-     simulator versions 1 to 4 lack this rule",
+    "a candidate with several uncommitted membership changes also needs a majority of the voters \
+     after the last but one. etcd and simulator versions 1 to 4 lack this rule",
 ];
 
 impl Rule {

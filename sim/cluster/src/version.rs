@@ -12,9 +12,11 @@ pub enum SimulatorVersion {
     V3 = 3,
     /// The version of ad2c2010.
     V4 = 4,
+    /// The version of 0a2fa9112.
+    V5 = 5,
     /// The current version.
     #[default]
-    V5 = 5,
+    V6 = 6,
 }
 
 impl SimulatorVersion {
@@ -66,6 +68,12 @@ impl SimulatorVersion {
         self >= Self::V5
     }
 
+    /// Returns whether a node commits all but the last membership change in its log instead of
+    /// campaigning, which is [unsafe](raft_core::Raft::set_commits_implied_changes).
+    pub(crate) fn commits_implied_changes(self) -> bool {
+        self == Self::V5
+    }
+
     /// Returns whether a proposal waits while `propc` is nil, instead of reaching raft.
     pub fn blocks_proposals(self) -> bool {
         self >= Self::V5
@@ -89,7 +97,7 @@ impl SimulatorVersion {
 
     /// Returns the version with this number, if there is one.
     pub fn from_number(number: u64) -> Option<Self> {
-        let all = [Self::V1, Self::V2, Self::V3, Self::V4, Self::V5];
+        let all = [Self::V1, Self::V2, Self::V3, Self::V4, Self::V5, Self::V6];
         all.into_iter().find(|version| *version as u64 == number)
     }
 }

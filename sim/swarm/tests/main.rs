@@ -2,6 +2,7 @@
 mod decisions;
 mod earlier_faults;
 mod group_commit;
+mod initial_logs;
 mod modified_rules;
 mod recording;
 mod replay;

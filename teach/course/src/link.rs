@@ -27,7 +27,8 @@ pub(crate) const TEXT_LIMIT: usize = 262_144;
 const PREFIX: &str = "r1.";
 
 /// Follows the engine version in a link, for each version of the simulator after the first.
-const SUFFIXES: [(SimulatorVersion, &str); 4] = [
+const SUFFIXES: [(SimulatorVersion, &str); 5] = [
+    (SimulatorVersion::V6, "+6"),
     (SimulatorVersion::V5, "+5"),
     (SimulatorVersion::V4, "+4+3+2"),
     (SimulatorVersion::V3, "+3+2"),
@@ -292,6 +293,13 @@ mod tests {
         }
         let new = Link::from_payload(&link(script).to_payload());
         assert_eq!(running(new.expect("it is valid")), [false, false, true]);
+    }
+
+    #[test]
+    fn a_link_names_its_simulator_unless_that_is_the_current_one() {
+        let script = |engine| Link::from_payload(&format!("{engine}\n\n\ncluster")).unwrap().script;
+        assert_eq!(script("0.1.0+5"), "cluster simulator=5");
+        assert_eq!(script("0.1.0+6"), "cluster");
     }
 
     #[test]

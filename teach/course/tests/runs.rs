@@ -188,5 +188,5 @@ fn a_link_replays_under_the_simulator_version_that_recorded_it() {
     assert_eq!(version(&shared_again), SimulatorVersion::V2);
     let script = released.script.replace(" simulator=2", "");
     let new = Link { script, ..released }.encode().expect("it is short");
-    assert_eq!(version(&Link::parse(&new).expect("it is a link")), SimulatorVersion::V5);
+    assert_eq!(version(&Link::parse(&new).expect("it is a link")), SimulatorVersion::V6);
 }

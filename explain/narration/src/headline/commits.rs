@@ -22,7 +22,8 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
         return None;
     };
     let (first, last) = work.entries?;
-    let leader = *step.leaders().first()?;
+    // The voters of a leader with a commit limit might be outdated.
+    let leader = *step.leaders().first().filter(|it| commit_limit(step, it.id).is_none())?;
     let count_of = |entry: &EntryView| step.count_voters(leader, &step.durable_holders(entry));
     // The last entries of a batch can have too few copies while an inherited one has enough.
     let batch = step.lab.entries(*node, first..=last);
@@ -76,6 +77,25 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
             .reason(TOLD_OLD_ON_MAJORITY)
             .first_true_reason(&[TOLD_OLDER_WHY, TOLD_OLDER_UNCHECKED_WHY])
     })
+}
+
+fn commit_limit(step: &StepContext, leader: NodeId) -> Option<Index> {
+    step.lab.cluster()?.raft(leader)?.commit_limit()
+}
+
+/// Describes a new leader that commits only up to the last but one membership change in its log.
+pub(super) fn commit_limited(step: &StepContext, event: &Event) -> Option<Draft> {
+    let Event::Log(LogEvent::Committed { node, .. }) = *event else {
+        return None;
+    };
+    at_commit_limit(step, step.node(node)?)
+}
+
+/// Says that `leader` has reached its commit limit, if it has.
+pub(super) fn at_commit_limit(step: &StepContext, leader: &NodeView) -> Option<Draft> {
+    let index = commit_limit(step, leader.id).filter(|it| *it == leader.log.committed)?;
+    let draft = Draft::new(TOLD_COMMIT_LIMITED, typed_args![node = leader.id, index]);
+    Some(draft.at(&[index]).reason(TOLD_COMMIT_LIMITED_WHY))
 }
 
 /// Adds the nodes that have persisted `entry`. A headline does not count them, because the side

@@ -37,7 +37,9 @@ pub(super) fn campaign_started(step: &StepContext, event: &Event) -> Option<Draf
         () if is_retry => (TOLD_AGAIN, MessageType::MsgVote),
         () => (TOLD_STANDS, MessageType::MsgVote),
     };
-    let others = Vec::from_iter(voters(view).into_iter().filter(|id| *id != node));
+    let mut others = voters(view);
+    others.extend(implied_voters(step, node));
+    let others = Vec::from_iter(others.into_iter().filter(|id| *id != node));
     let consequence = match () {
         () if is_pre_vote => TOLD_PRE_STANDS_WHY,
         () if others.is_empty() => TOLD_STANDS_ALONE,
@@ -81,7 +83,7 @@ pub(super) fn campaign_started(step: &StepContext, event: &Event) -> Option<Draf
             }
         }
     };
-    let draft = action.cover(draft, |event| {
+    let draft = action.cover(with_implied_voters(step, draft, node), |event| {
         is_term_change(event)
             || matches!(
                 event,
@@ -105,7 +107,22 @@ pub(super) fn delays_vote_requests(step: &StepContext, node: NodeId) -> bool {
     raft.is_some_and(|raft| raft.delays_vote_requests())
 }
 
-/// Describes a node that commits a membership change instead of campaigning without it.
+/// Returns the voters of the further configuration whose quorum a candidate needs, if there is one.
+pub(super) fn implied_voters(step: &StepContext, node: NodeId) -> Vec<NodeId> {
+    let implied = step.lab.cluster().and_then(|it| it.raft(node)?.trk().implied_voters());
+    implied.map_or(Vec::new(), |voters| voters.ids().iter().collect())
+}
+
+/// Adds that a quorum of the candidate's own voters is not enough, if that is so.
+fn with_implied_voters(step: &StepContext, draft: Draft, node: NodeId) -> Draft {
+    let implied = implied_voters(step, node);
+    if implied.is_empty() {
+        return draft;
+    }
+    draft.with_args(typed_args![implied]).reason(TOLD_IMPLIED_VOTERS)
+}
+
+/// Describes a node of simulator version 5 that commits a membership change instead of campaigning.
 pub(super) fn commit_implied(step: &StepContext, event: &Event) -> Option<Draft> {
     let RaftEvent::ImpliedCommit { id: node, index } = *logged(event)? else {
         return None;
@@ -198,6 +215,7 @@ fn with_votes_in_view(
     candidate: &NodeView,
     count: VoterCount,
 ) -> Draft {
+    let draft = with_implied_voters(step, draft, candidate.id);
     if step.depth == Depth::Etcd || !status::awaits_own_vote(candidate) {
         return draft.with_count(count);
     }

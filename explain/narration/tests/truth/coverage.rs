@@ -318,6 +318,7 @@ fn log_duty(event: &LogEvent) -> Option<Duty> {
             node,
             &[
                 TOLD_COMMIT_INDEX,
+                TOLD_COMMIT_LIMITED,
                 TOLD_IMPLIED_COMMIT,
                 TOLD_KNOWS,
                 TOLD_KNOWS_ALL,

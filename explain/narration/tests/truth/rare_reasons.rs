@@ -27,6 +27,20 @@ const SCRIPTS: &[(Key, &str)] = &[
             crash 3\nput 1 x=1\nrun 600ms",
     ),
     (
+        TOLD_IMPLIED_COMMIT_WHY,
+        "cluster clock=off simulator=5\ndisk 1 1+l4 1+l5\ndisk 2 1+l4 1+l5\ncampaign 1\nstabilize",
+    ),
+    (
+        TOLD_IMPLIED_VOTERS,
+        "cluster voters=(1,2,3) learners=(4,5)\ndisk 1 1+v4 1+v5\npartition (1,2) (3,4,5)
+            campaign 1\nrun 500ms\nheal\nrun 4s",
+    ),
+    (
+        TOLD_COMMIT_LIMITED_WHY,
+        "cluster voters=(1,2,3) learners=(4,5) prevote=true\ndisk 1 1:x=1 1+v4 1:x=2 1+v5\ncampaign 1
+            run 2s",
+    ),
+    (
         TOLD_ONE_PER_MESSAGE,
         "cluster inflight=1 max-size-per-msg=10\ncampaign 1\nrun until quiet
             repeat 4 propose 1 x={n}\nrun 100ms",

@@ -16,10 +16,10 @@ macro_rules! facts {
 }
 
 facts! { Nodes:
-    a, absent, b, blocked, candidate, deniers, from, full, holders, leader, learners, missing,
-    new_half, new_leader = "new", node, nodes, old_half, old_leader = "old", old_voters, others,
-    peer, probed, queued, restoring, sender, side, to, unsynced, voted_for = "other", voters, waiting,
-    without_disk = "cause",
+    a, absent, b, blocked, candidate, deniers, from, full, holders, implied, leader, learners,
+    missing, new_half, new_leader = "new", node, nodes, old_half, old_leader = "old", old_voters,
+    others, peer, probed, queued, restoring, sender, side, to, unsynced, voted_for = "other",
+    voters, waiting, without_disk = "cause",
 }
 
 // The nodes that an answer to "why not yet?" groups by their obstacle.

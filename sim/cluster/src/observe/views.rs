@@ -171,11 +171,13 @@ fn readable_entries<S: Storage>(log: &RaftLog<S>, range: RangeInclusive<Index>) 
 /// in the rest.
 pub fn node_view<S: Storage>(raw: &RawNode<S>, observer: &Observer) -> NodeView {
     let raft = raw.raft();
+    let trk = raft.trk();
     let votes = match raft.state() {
-        StateType::Candidate | StateType::PreCandidate => raft
-            .trk()
+        // The votes of implied voters are not part of the count that a view shows.
+        StateType::Candidate | StateType::PreCandidate => trk
             .votes()
             .iter()
+            .filter(|(id, _)| trk.implied_voters().is_none() || trk.config().voters.contains(**id))
             .map(|(voter, granted)| (*voter, *granted))
             .collect(),
         _ => Vec::new(),

@@ -140,8 +140,8 @@ pub(super) const CLUSTER: &[ArgSpec] = &[
     ),
     named("rules-off", ArgType::Rules, "none").describe("the Raft [rules](#rules) to disable"),
     named("clock", ArgType::Switch, "on").describe("whether the virtual clock runs"),
-    named("simulator", ArgType::Number("a version"), "5").describe(
-        "the simulator version. Versions 1 to 4 replay runs from earlier releases; see \
+    named("simulator", ArgType::Number("a version"), "6").describe(
+        "the simulator version. Versions 1 to 5 replay runs from earlier releases; see \
          [compatibility](compatibility.md#simulator-versions)",
     ),
 ];
@@ -201,7 +201,7 @@ pub(crate) fn compile_setup(args: &Args<'_>, options: &OpenOptions) -> ParseResu
     if let Some(number) = args.number("simulator") {
         let version = SimulatorVersion::from_number(number);
         config.version =
-            version.ok_or_else(|| args.invalid("simulator", "a version from 1 to 5"))?;
+            version.ok_or_else(|| args.invalid("simulator", "a version from 1 to 6"))?;
     }
     // A node that does not exist yet gets the setting when it is added.
     config.pre_vote_nodes = args.nodes("prevote-nodes");

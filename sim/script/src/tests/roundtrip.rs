@@ -122,7 +122,7 @@ fn any_config(seed: u64) -> ClusterConfig {
         (from, from + number(default.1 - default.0, 5_000))
     };
     let (delay_ms, fsync_ms) = (range(default.delay_ms), range(default.fsync_ms));
-    let version = cluster::SimulatorVersion::from_number(1 + number(4, 5)).unwrap();
+    let version = cluster::SimulatorVersion::from_number(1 + number(4, 6)).unwrap();
     let mut rules = Rules::default();
     for rule in Rule::ALL.into_iter().filter(|rule| rule.exists_in(version)) {
         rules.set(rule, number(1, 2) == 1);

@@ -216,7 +216,7 @@ fn a_scenario_is_pinned_once_and_stays_pinned_when_saved() {
     assert_replays_when_saved(&open_ok(&pinned));
     let etcd_script = "add-nodes 1\n----\ncluster\n";
     assert_eq!(crate::pin_to_version(etcd_script, cluster::SimulatorVersion::V1), etcd_script);
-    assert!(first_error("cluster simulator=6").contains("a version from 1 to 5"));
+    assert!(first_error("cluster simulator=7").contains("a version from 1 to 6"));
 }
 
 #[test]

@@ -4,7 +4,7 @@ use super::lag;
 use super::subject::follower_of;
 use crate::draft::Draft;
 use crate::fact::typed_args;
-use crate::headline::{elections, replication, vocabulary};
+use crate::headline::{commits, elections, replication, vocabulary};
 use crate::step_context::StepContext;
 use cluster::view::{NodeView, ProgressView};
 use i18n::keys::*;
@@ -36,6 +36,9 @@ pub(super) struct Answer {
 }
 
 fn for_commit(step: &StepContext, leader: &NodeView) -> Option<Answer> {
+    if let Some(draft) = commits::at_commit_limit(step, leader) {
+        return Some(Answer::without_messages(draft));
+    }
     let (first, term) = (leader.log.committed + 1, leader.term);
     let open = step.lab.entries(leader.id, first..=leader.log.last);
     let counts_any_term = !step.is_rule_enabled(Rule::OwnTermCommit);
@@ -83,6 +86,9 @@ fn for_votes(step: &StepContext, candidate: &NodeView) -> Option<Answer> {
         Vec::from_iter(voters(candidate).into_iter().filter(|id| response_of(*id) == granted))
     };
     let (deniers, missing) = (with_response(Some(false)), with_response(None));
+    if missing.is_empty() && !elections::implied_voters(step, candidate.id).is_empty() {
+        return Some(Answer::without_messages(elections::vote_count_draft(step, candidate)));
+    }
     let is_denied = !deniers.is_empty();
     let args = typed_args![deniers, ballot = vocabulary::ballot(awaited.request_kinds()[0])];
     (!missing.is_empty()).then(|| Answer {

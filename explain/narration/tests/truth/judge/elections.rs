@@ -2,10 +2,14 @@
 
 use super::{ASSERTS_NOTHING, Checks, Judge, is_leader};
 use crate::oracle::voters;
+use cluster::SimulatorVersion;
 use cluster::event::{Event, NodeEvent};
 use cluster::input::{Input, NodeInput};
+use cluster::rule::Rule;
 use i18n::keys::*;
+use raft_core::confchange::Changer;
 use raft_core::{MessageType, NodeId, RaftEvent, StateType};
+use std::collections::BTreeSet;
 
 impl Judge<'_> {
     /// Returns whether the node in the argument `name` takes on `role` in `term`.
@@ -72,6 +76,35 @@ impl Judge<'_> {
         ids.iter().map(votes_of).collect()
     }
 
+    /// Returns the voters after all but the last uncommitted membership change of `node`, by letting
+    /// a copy of the tracker apply them. Returns none if there are fewer than two changes.
+    fn voters_before_last_change(&self) -> Vec<NodeId> {
+        let node = self.node("node");
+        let Some((cluster, raft)) =
+            self.oracle.lab.cluster().and_then(|it| Some((it, it.raft(node.id)?)))
+        else {
+            return Vec::new();
+        };
+        let entries =
+            (node.log.committed + 1..=node.log.last).flat_map(|at| cluster.entry(node.id, at));
+        let changes = Vec::from_iter(entries.flat_map(|it| it.conf_change().ok().flatten()));
+        let config = cluster.config();
+        let has_rule =
+            config.version >= SimulatorVersion::V6 && config.rules.holds(Rule::OneUnappliedChange);
+        if !has_rule || changes.len() < 2 {
+            return Vec::new();
+        }
+        let mut tracker = raft.trk().clone();
+        for change in &changes[..changes.len() - 1] {
+            if let Ok((config, progress)) =
+                (Changer { tracker: &tracker, last_index: 1 }).change(change)
+            {
+                tracker.set_config(config, progress);
+            }
+        }
+        tracker.voter_nodes()
+    }
+
     fn timed_out(&self) -> bool {
         let timers = self.before("node").timers;
         happened!(self, Node(NodeEvent::Ticked { node }) if *node == self.id("node"))
@@ -103,8 +136,11 @@ pub(super) const CHECKS: Checks = &[
     }),
     (&[TOLD_STANDS_ASKS], |j| {
         let node = j.node("node");
-        voters(&node.config, |id| id != node.id).into_iter().eq(j.ids("others"))
+        let mut asked = BTreeSet::from_iter(voters(&node.config, |_| true));
+        asked.extend(j.voters_before_last_change());
+        asked.into_iter().filter(|id| *id != node.id).eq(j.ids("others"))
     }),
+    (&[TOLD_IMPLIED_VOTERS], |j| j.voters_before_last_change() == j.ids("implied")),
     (&[TOLD_STANDS_ALONE], |j| {
         voters(&j.node("node").config, |_| true).into_iter().eq([j.id("node")])
     }),

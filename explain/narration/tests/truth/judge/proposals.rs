@@ -153,11 +153,20 @@ pub(super) const CHECKS: Checks = &[
         };
         !j.ids("waiting").is_empty() && j.ids("waiting").iter().all(has_write)
     }),
-    (&[TOLD_IMPLIED_COMMIT, TOLD_IMPLIED_COMMIT_WHY], |j| {
-        let (node, index) = (j.node("node"), j.number("index"));
-        let is_change = |at| j.oracle.entry_at(node.id, at).is_some_and(|entry| entry.conf_change);
-        let later_changes = (index + 1..=node.log.last).filter(|at| is_change(*at)).count();
-        j.state_confirms(node.log.committed == index && is_change(index) && later_changes == 1)
-    }),
+    (
+        &[
+            TOLD_IMPLIED_COMMIT,
+            TOLD_IMPLIED_COMMIT_WHY,
+            TOLD_COMMIT_LIMITED,
+            TOLD_COMMIT_LIMITED_WHY,
+        ],
+        |j| {
+            let (node, index) = (j.node("node"), j.number("index"));
+            let is_change =
+                |at| j.oracle.entry_at(node.id, at).is_some_and(|entry| entry.conf_change);
+            let later_changes = (index + 1..=node.log.last).filter(|at| is_change(*at)).count();
+            j.state_confirms(node.log.committed == index && is_change(index) && later_changes == 1)
+        },
+    ),
     (&[TOLD_FORWARDS_WHY, TOLD_FORWARDS_NEXT, TOLD_CHANGE_WHY], ASSERTS_NOTHING),
 ];

@@ -104,13 +104,32 @@ mod tests {
         }
     }
 
+    /// A URL of version 5 can name a step of a scenario without naming the version.
+    #[test]
+    fn no_scenario_has_changed_since_version_5() {
+        for id in script::library::ALL {
+            let source = script::library::source(id).unwrap();
+            let [mut then, mut now] =
+                [SimulatorVersion::V5, SimulatorVersion::default()].map(|it| {
+                    let pinned = script::pin_to_version(source, it);
+                    script::open(&pinned, &script::library::default_options(id)).unwrap()
+                });
+            assert_eq!(then.len(), now.len(), "{id}");
+            then.seek(0);
+            now.seek(0);
+            while now.position() < now.len() && then.step() && now.step() {
+                assert_eq!(then.events(), now.events(), "{id}, step {}", now.position());
+            }
+        }
+    }
+
     #[test]
     fn a_url_with_a_link_or_an_unchanged_step_opens_todays_run() {
         let link = Link::default().encode().unwrap();
         let version = |options| Store::with_options(options).lab().version();
         let late = [("scenario", "failover"), ("step", "1000"), ("link", &link)];
         assert_eq!(version(&late[..2]), SimulatorVersion::V4);
-        assert_eq!(version(&late), SimulatorVersion::V5);
-        assert_eq!(version(&[("scenario", "failover"), ("step", "50")]), SimulatorVersion::V5);
+        assert_eq!(version(&late), SimulatorVersion::V6);
+        assert_eq!(version(&[("scenario", "failover"), ("step", "50")]), SimulatorVersion::V6);
     }
 }
