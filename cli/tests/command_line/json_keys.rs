@@ -10,9 +10,10 @@ const RARE_EVENTS: &str = include_str!("rare-events.raft");
 /// Makes a node panic by removing the last voter.
 const PANIC: &str = "cluster nodes=1\ncampaign 1\nstabilize\npropose-conf-change 1 r1\nstabilize";
 
-/// Has a proposal that is cancelled, and others that a follower drops.
+/// Has a proposal that is cancelled, others that a follower drops, and a read that waits in vain.
 const DROPPED: &str = "cluster host=etcdserver forwarding=false client-timeout=100ms
-put 2 x=1\nrun 200ms\ncampaign 1\nrun 1s\nput 2 x=2\npropose-conf-change 2 l4";
+put 2 x=1\nrun 200ms\ncampaign 1\nrun 1s\nput 2 x=2\npropose-conf-change 2 l4
+set client-timeout=20s\nisolate 3\nget 3 x\nrun 8s";
 
 /// Parses JSON, and asserts that parsing dropped no key.
 #[track_caller]

@@ -61,6 +61,7 @@ const HEADLINE_RULES: &[HeadlineRule] = &[
     clients::request_sent,
     proposals::proposal_received,
     blocked::proposal_blocked,
+    clients::waiting_read_handled,
     clients::request_ended,
     blocked::proposal_cancelled,
     reads::read_message_delivered,

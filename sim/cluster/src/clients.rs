@@ -12,6 +12,7 @@
 mod history;
 mod load;
 mod open;
+mod waiting_reads;
 
 pub(crate) use open::OpenRequest;
 pub use open::Wait;
@@ -30,6 +31,7 @@ use raft_core::{Entry, Index, NodeId};
 use sorting::SortWithKey;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use waiting_reads::WaitingReads;
 
 /// The client id of the requests of a user or a script. A client can have any number of open
 /// requests.
@@ -56,6 +58,8 @@ pub(crate) struct Clients {
     timers: BTreeSet<(u64, RequestId)>,
     /// The open reads that are in [`Wait::Applied`], each after its read index.
     indexed_reads: BTreeSet<(Index, RequestId)>,
+    /// The open reads in [`Wait::ReadState`] that etcd's server sends again.
+    pub(crate) waiting_reads: WaitingReads,
     /// Finished requests, in the order in which they finished.
     finished: Vector<RequestView>,
     /// The state machine with all committed entries applied.
@@ -191,6 +195,9 @@ impl Clients {
         if let Wait::Applied(index) = std::mem::replace(&mut open.wait, wait) {
             self.indexed_reads.remove(&(index, id));
         }
+        if wait != Wait::ReadState {
+            self.waiting_reads.remove(id);
+        }
         let delay_ms = match wait {
             Wait::Retry(_) => RETRY_MS,
             Wait::Propc | Wait::Entry | Wait::ReadState => self.timeout_ms,
@@ -224,6 +231,7 @@ impl Clients {
 
     /// Redirects a request to `node` and counts the new attempt.
     pub(crate) fn count_retry(&mut self, id: RequestId, node: NodeId) {
+        self.waiting_reads.remove(id);
         if let Some(open) = self.open.get_mut(&id) {
             open.view.node = node;
             open.view.attempts += 1;
@@ -250,6 +258,7 @@ impl Clients {
         if let Wait::Applied(index) = open.wait {
             self.indexed_reads.remove(&(index, id));
         }
+        self.waiting_reads.remove(id);
         let moment = self.next_position();
         let verdict = self.record_return(&open.view, &mut outcome);
         let violation = history::describe_violation(&open.view, &outcome, &verdict);

@@ -18,6 +18,7 @@ mod reports;
 mod requests;
 mod settings;
 mod views;
+mod waiting_reads;
 
 pub use backoff::BackoffRound;
 

@@ -473,6 +473,11 @@ pub(crate) struct HostConfig {
 }
 
 impl HostConfig {
+    /// Returns whether the host keeps a read that has no read index, and sends it again.
+    pub(crate) fn resends_reads(&self) -> bool {
+        self.kind == HostKind::EtcdServer && self.version.resends_reads()
+    }
+
     /// Gives `raft` the fixes that the simulator's version has and no rule switches off.
     pub(crate) fn set_fixes(&self, raft: &mut Raft<HostStorage>) {
         raft.set_read_fixes(self.version.has_read_fixes());

@@ -15,8 +15,8 @@ mod node;
 
 pub use client::ClientEvent;
 pub use details::{
-    BlockReason, LossReason, RetryReason, SettingEffect, StageWork, StateAtCrash, TruncateReason,
-    UnknownReason, Violation,
+    AbortReason, BlockReason, LossReason, RetryReason, SettingEffect, StageWork, StateAtCrash,
+    TruncateReason, UnknownReason, Violation,
 };
 pub use lab::LabEvent;
 pub use log::LogEvent;

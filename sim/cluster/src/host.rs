@@ -31,7 +31,7 @@ mod views;
 use crate::input::Request;
 use crate::input::RequestId;
 pub(crate) use http_api::{HttpRequest, Response, Write};
-pub(crate) use stages::Actor;
+pub(crate) use stages::{Actor, StageOutcome};
 pub(crate) use views::Detail;
 
 use crate::config::HostConfig;
@@ -246,6 +246,15 @@ impl Host {
     /// Returns the raft node, or `None` while the host is down.
     pub(crate) fn raw(&self) -> Option<&RawNode<HostStorage>> {
         self.process.as_ref().map(|process| &process.raw)
+    }
+
+    /// Returns how long the host waits for a read index in ms, if it is one that resends reads.
+    /// This is etcd's `ReqTimeout`: five seconds and two election timeouts.
+    pub(crate) fn read_timeout_ms(&self) -> Option<u64> {
+        let election_ms = self.config.raft.election_tick * self.config.tick_ms;
+        self.config
+            .resends_reads()
+            .then_some(5_000 + 2 * election_ms)
     }
 
     pub(crate) fn is_paused(&self) -> bool {

@@ -79,6 +79,11 @@ impl SimulatorVersion {
         self >= Self::V5
     }
 
+    /// Returns whether etcd's server keeps a read that has no read index, and sends it again.
+    pub(crate) fn resends_reads(self) -> bool {
+        self >= Self::V6
+    }
+
     /// Returns whether asynchronous writes have a group commit unless it is turned off.
     pub fn has_default_group_commit(self) -> bool {
         self >= Self::V5

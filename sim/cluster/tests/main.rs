@@ -12,3 +12,4 @@ mod network_faults;
 mod settings;
 mod snapshots;
 mod support;
+mod waiting_reads;

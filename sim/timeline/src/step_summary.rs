@@ -148,7 +148,9 @@ fn classify_node_event(event: &NodeEvent) -> (NodeId, EventKinds) {
         | ProposalDropped { node, .. }
         | ProposalBlocked { node, .. }
         | ProposalUnblocked { node, .. }
-        | ProposalCancelled { node, .. } => (node, EventKinds::CLIENT),
+        | ProposalCancelled { node, .. }
+        | ReadResent { node, .. }
+        | ReadAborted { node, .. } => (node, EventKinds::CLIENT),
         TransferAsked { node, .. } | ForgetAsked { node } => (node, EventKinds::CLIENT),
         StageDone { node, .. } => (node, EventKinds::STAGE),
         SnapshotReported { node, .. } => (node, EventKinds::SNAPSHOT),

@@ -9,7 +9,9 @@ use crate::election_wait::waits_for_disk;
 use crate::fact::typed_args;
 use crate::step_context::StepContext;
 use cluster::Cluster;
-use cluster::event::{ClientEvent, Event, LogEvent, RetryReason, UnknownReason};
+use cluster::event::{
+    AbortReason, ClientEvent, Event, LogEvent, NodeEvent, RetryReason, UnknownReason,
+};
 use cluster::input::{ReadMode, Request, RequestId};
 use cluster::kv::Reply;
 use cluster::view::{EntryView, NodeView, RequestOutcome, RequestWait};
@@ -58,7 +60,33 @@ pub(super) fn request_sent(step: &StepContext, event: &Event) -> Option<Draft> {
         // The host drops a read that raft could not serve now.
         Some(RequestWait::Retry(_)) | None if view.lead == 0 => draft.reason(TOLD_READ_LEADERLESS),
         Some(RequestWait::Retry(_)) | None => draft.reason(TOLD_READ_TOO_EARLY),
-        Some(_) => reads::with_branch(step, draft.with_entry_of_request(view.log.committed), view),
+        Some(_) => with_read_outcome(step, draft, view, *id),
+    })
+}
+
+/// Adds what raft has done with the read `id`, and whether the host keeps one that raft dropped.
+fn with_read_outcome(step: &StepContext, draft: Draft, node: &NodeView, id: RequestId) -> Draft {
+    let is_kept = step.lab.cluster().is_some_and(|it| it.read_deadline_ms(id).is_some());
+    reads::with_branch(step, draft.with_entry_of_request(node.log.committed), node)
+        .reason_if(is_kept && node.lead == 0, TOLD_READ_KEPT)
+}
+
+/// Describes a read that etcd's server passes to raft again, or ends with an error.
+pub(super) fn waiting_read_handled(step: &StepContext, event: &Event) -> Option<Draft> {
+    let (node, id, abort) = match *event {
+        Event::Node(NodeEvent::ReadResent { node, request }) => (node, request, None),
+        Event::Node(NodeEvent::ReadAborted { node, request, reason }) => {
+            (node, request, Some(reason))
+        }
+        _ => return None,
+    };
+    let args = typed_args![node, value = Arg::Request(id, find_request(step, id)?.to_string())];
+    Some(match abort {
+        None => with_read_outcome(step, Draft::new(TOLD_READ_RESENT, args), step.node(node)?, id),
+        Some(reason) => Draft::new(TOLD_READ_ABORTED, args).reason(match reason {
+            AbortReason::LeaderChanged => TOLD_READ_NEW_LEADER,
+            AbortReason::TimedOut => TOLD_READ_TIMED_OUT,
+        }),
     })
 }
 

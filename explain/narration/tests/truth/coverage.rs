@@ -154,6 +154,9 @@ fn withheld_commit_duty(oracle: &Oracle) -> Option<Duty> {
     if !after.leads() || !oracle.is_unmodified || oracle.handles_several_inputs {
         return None;
     }
+    if after.commit > before.commit {
+        return None;
+    }
     // No event shows that a new leader counts its own copy of each inherited entry.
     let is_inherited = |index| oracle.entry_at(id, index).is_some_and(|it| it.term < after.term);
     let has_quorum = |leader: &NodeHistory, index| {
@@ -252,6 +255,8 @@ fn node_duty(event: &NodeEvent) -> Option<Duty> {
         NodeEvent::ProposalBlocked { node, .. } => Duty::about(node, &[TOLD_BLOCKED]),
         NodeEvent::ProposalUnblocked { node, .. } => Duty::about(node, &[TOLD_UNBLOCKED]),
         NodeEvent::ProposalCancelled { node, .. } => Duty::about(node, &[TOLD_CANCELLED]),
+        NodeEvent::ReadResent { node, .. } => Duty::about(node, &[TOLD_READ_RESENT]),
+        NodeEvent::ReadAborted { node, .. } => Duty::about(node, &[TOLD_READ_ABORTED]),
         NodeEvent::RoleChanged { node, from, to, .. } => Duty::about(
             node,
             match (from, to) {

@@ -41,6 +41,14 @@ const SCRIPTS: &[(Key, &str)] = &[
             run 2s",
     ),
     (
+        TOLD_COMMIT_LIMITED,
+        "cluster voters=(1,2,3) learners=(4,5)\ndisk 1 1+v4 1+v5\ndisk 2 1+v4 1+v5
+            disk 4 1+v4 1+v5 1:x=1\ncrash 3\ncrash 5\nrun 6s",
+    ),
+    (TOLD_READ_KEPT, "cluster host=etcdserver\nget 2 x\nrun 3s"),
+    (TOLD_READ_NEW_LEADER, "cluster host=etcdserver client-retries=1\nget 2 x\nget 1 y\nrun 3s"),
+    (TOLD_READ_TIMED_OUT, "cluster host=etcdserver client-timeout=20s\nisolate 2\nget 2 x\nrun 8s"),
+    (
         TOLD_ONE_PER_MESSAGE,
         "cluster inflight=1 max-size-per-msg=10\ncampaign 1\nrun until quiet
             repeat 4 propose 1 x={n}\nrun 100ms",

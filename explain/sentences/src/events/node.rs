@@ -32,6 +32,12 @@ pub(super) fn describe(locale: Locale, event: &NodeEvent) -> EventDescription {
         NodeEvent::ProposalCancelled { node, proposal } => {
             build(84, keys::EVENT_PROPOSAL_CANCELLED, node_args![node; data = text(proposal)])
         }
+        NodeEvent::ReadResent { node, request } => {
+            build(84, keys::EVENT_READ_RESENT, node_args![node; request = request.0])
+        }
+        NodeEvent::ReadAborted { node, request, .. } => {
+            build(84, keys::EVENT_READ_ABORTED, node_args![node; request = request.0])
+        }
         NodeEvent::RoleChanged { node, term, from, to } => {
             describe_role_change(locale, node, *term, *from, *to)
         }

@@ -163,7 +163,10 @@ impl Cluster {
             Response::Dropped => return self.retry_or_give_up(id, RetryReason::Dropped, step),
             Response::Blocked => Wait::Propc,
             Response::Accepted if is_write => Wait::Entry,
-            Response::Accepted => Wait::ReadState,
+            Response::Accepted => {
+                self.start_read_timers(node, id);
+                Wait::ReadState
+            }
         };
         match sent_ms {
             Some(sent_ms) => self.clients.set_wait(id, wait, sent_ms),
@@ -173,7 +176,7 @@ impl Cluster {
 
     /// Handles a request that raft dropped or whose node is down: schedules a retry if one is left,
     /// and gives up otherwise.
-    fn retry_or_give_up(&mut self, id: RequestId, reason: RetryReason, step: &mut Step) {
+    pub(super) fn retry_or_give_up(&mut self, id: RequestId, reason: RetryReason, step: &mut Step) {
         if self.clients.may_retry(id) {
             self.clients.set_wait(id, Wait::Retry(reason), self.now_ms);
         } else {
@@ -290,7 +293,7 @@ fn http_request(id: RequestId, request: &Request) -> HttpRequest {
 }
 
 /// Returns the `ReadIndex` context for a request, which raft echoes in its `ReadState`.
-fn read_context(id: RequestId) -> String {
+pub(super) fn read_context(id: RequestId) -> String {
     format!("read {}", id.0)
 }
 

@@ -18,6 +18,7 @@ pub(super) enum Due {
     Arrival(MessageId),
     Tick(NodeId),
     Client(RequestId),
+    WaitingRead(RequestId),
     Restart(NodeId),
     SteadyWrite,
 }
@@ -52,6 +53,11 @@ impl Cluster {
         }
         if let Some((at_ms, id)) = self.clients.next_timer() {
             offer(at_ms, Due::Client(id));
+        }
+        if self.config.clock
+            && let Some((at_ms, id)) = self.next_read_timer()
+        {
+            offer(at_ms, Due::WaitingRead(id));
         }
         for host in &self.hosts {
             if let Some(at_ms) = host.restart_due_ms {
@@ -91,6 +97,7 @@ impl Cluster {
             Due::Stage(node, actor) => self.run_stage(node, actor, step),
             Due::Arrival(message) => self.deliver(message, step),
             Due::Client(request) => self.on_client_timer(request, step),
+            Due::WaitingRead(request) => self.on_read_timer(request, step),
             Due::Restart(node) => self.restart(node, step),
             Due::SteadyWrite => self.send_steady_write(step),
             Due::Tick(node) => {

@@ -92,6 +92,7 @@ impl Cluster {
         let outcome = self
             .touch_host(node, step)
             .run_stage(actor, &mut step.events);
+        self.update_waiting_reads(node, &outcome, step);
         step.applied = outcome.applied;
         step.reads = outcome.reads;
         for message in outcome.sent {

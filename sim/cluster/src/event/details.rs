@@ -86,11 +86,23 @@ texts! {
 }
 
 texts! {
+    /// The reason why etcd's server ends a read that has no read index.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+    #[serde(rename_all = "kebab-case")]
+    pub enum AbortReason {
+        /// The node has learned of a new leader.
+        LeaderChanged => "leader changed";
+        /// The server's own timeout has expired.
+        TimedOut => "timed out";
+    }
+}
+
+texts! {
     /// The reason why a client retries a request.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
     #[serde(rename_all = "kebab-case")]
     pub enum RetryReason {
-        /// Raft dropped the request, for example during a leadership transfer.
+        /// The node dropped the request, for example during a leadership transfer.
         Dropped => "dropped";
         /// No reply arrived within the client's timeout.
         TimedOut => "timed out";

@@ -1,6 +1,7 @@
 //! Events about the actions of a node's Raft instance and the stages of its Ready loop.
 use super::log::format_range;
-use super::{BlockReason, StageWork};
+use super::{AbortReason, BlockReason, StageWork};
+use crate::input::RequestId;
 use crate::view::{HostStage, ProposalView};
 use raft_core::{NodeId, RaftEvent, StateType, Term, texts};
 use serde::Serialize;
@@ -65,6 +66,22 @@ texts! {
             #[serde(rename = "data", serialize_with = "crate::serialize::text")]
             proposal: ProposalView,
         } => "n{node} cancels the proposal {:?}", proposal.to_string();
+        /// etcd's server passed a read to raft again, because it has no read index yet.
+        ReadResent {
+            /// The node at which the read waits.
+            node: NodeId,
+            /// The id of the read.
+            request: RequestId,
+        } => "n{node} resends read {}", request.0;
+        /// etcd's server ended a read with an error. The client can retry it.
+        ReadAborted {
+            /// The node at which the read waited.
+            node: NodeId,
+            /// The id of the read.
+            request: RequestId,
+            /// The reason why the server stopped waiting.
+            reason: AbortReason,
+        } => "n{node} aborts read {} ({reason})", request.0;
         /// A node changed its role, or a candidate started another election.
         RoleChanged {
             /// The node whose role changed.

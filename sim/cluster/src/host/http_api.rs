@@ -106,9 +106,11 @@ impl RaftNode<'_> {
         self.observe(None);
     }
 
-    /// Requests a read index from raft, if the node [can answer reads](can_answer_reads).
+    /// Requests a read index from raft. A host that would not send the request again drops it
+    /// unless the node [can answer reads](can_answer_reads).
     fn read_index(&mut self, context: String) -> Response {
-        if !crate::unrecorded(|| can_answer_reads(self.node.raw.raft(), self.config.version)) {
+        let can_answer = || can_answer_reads(self.node.raw.raft(), self.config.version);
+        if !self.config.resends_reads() && !crate::unrecorded(can_answer) {
             return Response::Dropped;
         }
         self.node.run(Recvc(Msg::ReadIndex(context)));

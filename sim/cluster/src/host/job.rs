@@ -273,6 +273,13 @@ impl Job {
         }
     }
 
+    /// Returns whether the job's Ready names another leader than the previous one.
+    pub(super) fn has_new_leader(&self) -> bool {
+        // A node's role never changes while it knows the same leader.
+        matches!(&self.source, Source::Ready(ready)
+            if ready.soft_state.is_some_and(|state| state.lead != raft_core::NONE))
+    }
+
     /// Returns the job's Ready as it was taken, or `None` if the job belongs to a storage thread.
     pub(super) fn ready_view(&self) -> Option<ReadyView> {
         let Source::Ready(ready) = &self.source else {

@@ -47,6 +47,8 @@ pub(crate) struct StageOutcome {
     pub(crate) applied: Vec<Entry>,
     /// Reads that can be served once their index is applied.
     pub(crate) reads: Vec<ReadState>,
+    /// Whether the stage took a Ready that names a new leader.
+    pub(crate) has_new_leader: bool,
     /// The stage that ran, or `None` if none could run.
     pub(crate) done: Option<HostStage>,
 }
@@ -59,6 +61,7 @@ impl RaftNode<'_> {
         job.plan_ready(options);
         self.report_stage(&mut job, HostStage::TakeReady);
         self.outcome.reads = job.reads();
+        self.outcome.has_new_leader = job.has_new_leader();
         self.observe(None);
         job
     }

@@ -2,7 +2,8 @@
 
 use super::{ASSERTS_NOTHING, Checks, Judge, Prediction, is_leader};
 use crate::oracle::{EntryId, forwarded_request, request_name};
-use cluster::event::{ClientEvent, LogEvent, RetryReason, UnknownReason};
+use cluster::HostKind;
+use cluster::event::{ClientEvent, LogEvent, NodeEvent, RetryReason, UnknownReason};
 use cluster::input::{ReadMode, Request, RequestId};
 use cluster::kv::Reply;
 use cluster::view::{RequestOutcome, RequestView};
@@ -96,6 +97,25 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_READ_ASKED], |j| {
         j.request(|view| view.attempts == 1 && view.asked_ms == j.oracle.lab.now_ms())
     }),
+    (&[TOLD_READ_RESENT], |j| {
+        j.request(|view| {
+            view.ending.is_none()
+                && happened!(j, Node(NodeEvent::ReadResent { node, request })
+                    if (*node, *request) == (j.id("node"), view.id))
+        })
+    }),
+    (&[TOLD_READ_KEPT], |j| {
+        j.oracle.lab.config().is_some_and(|config| config.host == HostKind::EtcdServer)
+            && j.request(|view| view.ending.is_none())
+    }),
+    (&[TOLD_READ_ABORTED], |j| {
+        j.request(|view| {
+            happened!(j, Node(NodeEvent::ReadAborted { node, request, .. })
+                if (*node, *request) == (j.id("node"), view.id))
+        })
+    }),
+    (&[TOLD_READ_NEW_LEADER], |j| j.before("node").lead != 0),
+    (&[TOLD_READ_TIMED_OUT], |j| j.request(|view| j.oracle.lab.now_ms() > view.asked_ms + 5_000)),
     (&[TOLD_RETRY], |j| j.request(|view| view.attempts > 1)),
     (&[TOLD_RETRY_REFUSED], |j| j.was_retried(RetryReason::Dropped)),
     (&[TOLD_RETRY_LATE], |j| j.was_retried(RetryReason::TimedOut)),

@@ -247,6 +247,14 @@ pub(super) const CHECKS: &[(&[Key], Check)] = &[
         j.state_confirms(j.before("node").host.blocked_proposals > 0)
     }),
     (&[k::EVENT_REQUEST_SENT], |j| j.request_record(|record| record.attempts == 1)),
+    (&[k::EVENT_READ_RESENT], |j| {
+        happened!(j, Node(NodeEvent::ReadResent { node, request })
+            if (*node, request.0) == (j.id("node"), j.number("request")))
+    }),
+    (&[k::EVENT_READ_ABORTED], |j| {
+        happened!(j, Node(NodeEvent::ReadAborted { node, request, .. })
+            if (*node, request.0) == (j.id("node"), j.number("request")))
+    }),
     (&[k::EVENT_REQUEST_RETRIED_DROPPED], |j| j.retried_because(RetryReason::Dropped)),
     (&[k::EVENT_REQUEST_RETRIED_TIMEOUT], |j| j.retried_because(RetryReason::TimedOut)),
     (&[k::EVENT_REQUEST_RETRIED_CRASH], |j| j.retried_because(RetryReason::Crashed)),
