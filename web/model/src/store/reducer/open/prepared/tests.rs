@@ -87,7 +87,7 @@ fn each_story_has_its_harm_only_while_its_rule_is_off() {
         persist-before-send: n1 has written the no-op entry to its WAL, but the write is not durable yet.
         persist-vote: n2 denies n3 its vote: it already voted for n1 in term 1.
         persist-before-campaign: n3 crashes and loses its copy of x=1.
-        one-unapplied-change: n2 marks entry 2 as committed, because its log has a later membership change.
+        one-unapplied-change: n2’s MsgVote does not reach n1, n4.
     "#]].assert_eq(&differences);
 }
 
