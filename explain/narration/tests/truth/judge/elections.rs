@@ -76,8 +76,8 @@ impl Judge<'_> {
         ids.iter().map(votes_of).collect()
     }
 
-    /// Returns the voters after all but the last uncommitted membership change of `node`, by letting
-    /// a copy of the tracker apply them. Returns none if there are fewer than two changes.
+    /// Returns the voters after all but the last uncommitted membership change of `node`, or none
+    /// if it has fewer than two.
     fn voters_before_last_change(&self) -> Vec<NodeId> {
         let node = self.node("node");
         let Some((cluster, raft)) =
