@@ -42,7 +42,7 @@ for attempt in 1 2 3 4 5 6 7 8; do
         parent=$(git rev-parse FETCH_HEAD)
         site_git read-tree --reset -u "$parent"
     fi
-    "$(dirname "$0")/publish.sh" "$1" "$site" "${2:-}"
+    "$(dirname "$0")/publish.sh" "$1" "$site" "${2:-}" || fail "the branch gh-pages was not changed"
     site_git add --all --force
     tree=$(site_git write-tree)
     commit=$(site_git commit-tree ${parent:+-p "$parent"} -m "publish ${2:-main} at $(git rev-parse HEAD)" "$tree")

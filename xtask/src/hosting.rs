@@ -162,10 +162,12 @@ mod scripts {
             Ok(checkout)
         }
 
-        /// Runs shell commands in `work`, without the user's git settings. `$0` is `push.sh`.
+        /// Runs shell commands in `work`, without the user's git settings. `$0` is `push.sh`, and
+        /// `$1` is `publish.sh`.
         fn shell(&self, script: &str) -> Result<String> {
             let mut shell = Command::new("sh");
-            shell.args(["-ec", script]).arg(root().join("hosting/push.sh"));
+            let scripts = ["push.sh", "publish.sh"].map(|it| root().join("hosting").join(it));
+            shell.args(["-ec", script]).args(scripts);
             shell.env_clear().envs(env::var_os("PATH").map(|path| ("PATH", path)));
             output(shell.current_dir(self.0.join("work")))
         }
@@ -179,6 +181,24 @@ mod scripts {
 
         fn published_files(&self) -> Result<String> {
             self.shell("git -C ../origin ls-tree -r --name-only gh-pages")
+        }
+
+        /// Writes a build into the directory `name`. Its 16-digit hash repeats `digit`, and it has
+        /// a page and a page of the manual that no other build has.
+        fn build(&self, name: &str, digit: char) -> Result<String> {
+            let app = format!("app-{}", String::from(digit).repeat(16));
+            self.shell(&format!(
+                r#"mkdir -p {name}/{app}/posters {name}/manual; cd {name}
+                echo {app}/boot.js > index.html; echo {digit} > raftglass.html
+                touch {app}/raftglass-web.js {app}/posters/a.svg {digit}.html manual/{digit}.html
+                printf "'%s': 'sha256-x',\n" {app}/raftglass-web.js {digit}.html > sw.js
+                printf 'manual/files.txt\nmanual/{digit}.html' > manual/files.txt"#
+            ))
+        }
+
+        /// Returns the checksum and the path of each file in `site`.
+        fn site_contents(&self) -> Result<String> {
+            self.shell("find site -type f -exec cksum {} + | sort")
         }
     }
 
@@ -212,7 +232,7 @@ mod scripts {
             checkout.shell(repair)?;
         }
         checkout.shell("\"$0\" ../dist")?;
-        assert_eq!(checkout.published_files()?, ".nojekyll\nsw.js\n");
+        assert_eq!(checkout.published_files()?, ".nojekyll\n.raftglass-files\nsw.js\n");
         Ok(())
     }
 
@@ -227,12 +247,76 @@ mod scripts {
              printf '#!/bin/sh\\nrm %s; \"%s\" ../dist v1.0.0' $hook \"$0\" > $hook; chmod +x $hook
              \"$0\" ../dist",
         )?;
-        let files = ".nojekyll\nsw.js\nv/1.0.0/sw.js\n";
+        let files = ".nojekyll\n.raftglass-files\nsw.js\nv/1.0.0/sw.js\n";
         assert_eq!(checkout.published_files()?, files);
         let again = checkout.shell("\"$0\" ../dist v1.0.0");
         let error = again.expect_err("the version exists").to_string();
         assert!(error.contains("v/1.0.0 is already published"), "{error}");
         assert_eq!(checkout.local_state()?, before);
+        Ok(())
+    }
+
+    #[test]
+    fn a_directory_or_branch_with_other_files_is_refused() -> Result<()> {
+        let checkout = Checkout::new("publish-refused")?;
+        checkout.shell("mkdir -p site/v/1; echo mine > site/sw.js; echo mine > site/v/1/sw.js")?;
+        let before = checkout.site_contents()?;
+        checkout.shell("git push origin HEAD:refs/heads/gh-pages")?;
+        for command in [r#""$1" ../dist site"#, r#""$1" ../dist site v2"#, r#""$0" ../dist"#] {
+            let error = checkout.shell(command).expect_err(command).to_string();
+            assert!(error.contains("neither empty nor an earlier Raftglass site"), "{error}");
+        }
+        assert_eq!(checkout.site_contents()?, before);
+        assert_eq!(checkout.published_files()?, "source\n");
+        Ok(())
+    }
+
+    #[test]
+    fn only_the_files_of_earlier_builds_are_deleted() -> Result<()> {
+        // A site that was copied, or published by an earlier release, has no record of its files.
+        for first in [r#"mkdir site; echo a.example > site/CNAME; "$1" a site"#, "cp -R a site"] {
+            let checkout = Checkout::new("publish-again")?;
+            for digit in ['a', 'b', 'c'] {
+                checkout.build(&digit.to_string(), digit)?;
+            }
+            checkout.shell(first)?;
+            let listed = checkout.shell(
+                r#"mkdir site/app-notes; touch site/CNAME site/app-notes/1 'site/manual/my page'
+                "$1" a site v1; "$1" b site; "$1" c site
+                cd site; test -f v/1/a.html
+                find . -path ./v -prune -o -type f -print -o -empty -print | LC_ALL=C sort"#,
+            )?;
+            let expected = [
+                ".nojekyll",
+                ".raftglass-files",
+                "CNAME",
+                "app-bbbbbbbbbbbbbbbb/posters/a.svg",
+                "app-bbbbbbbbbbbbbbbb/raftglass-web.js",
+                "app-cccccccccccccccc/posters/a.svg",
+                "app-cccccccccccccccc/raftglass-web.js",
+                "app-notes/1",
+                "c.html",
+                "index.html",
+                "manual/c.html",
+                "manual/files.txt",
+                "manual/my page",
+                "raftglass.html",
+                "sw.js",
+            ];
+            assert_eq!(listed, expected.map(|it| format!("./{it}\n")).concat(), "{first}");
+        }
+        Ok(())
+    }
+
+    #[test]
+    fn a_file_that_no_build_wrote_is_not_replaced() -> Result<()> {
+        let checkout = Checkout::new("publish-collision")?;
+        checkout.build("a", 'a')?;
+        checkout.shell(r#"mkdir site; "$1" a site v1; echo mine > site/index.html"#)?;
+        let before = checkout.site_contents()?;
+        let error = checkout.shell(r#""$1" a site"#).expect_err("it has the page").to_string();
+        assert!(error.contains("site/index.html is not from an earlier build"), "{error}");
+        assert_eq!(checkout.site_contents()?, before);
         Ok(())
     }
 
