@@ -51,10 +51,15 @@ impl OrderOption {
     pub(crate) fn abbreviations(self) -> impl Iterator<Item = Self> {
         let shorter = [
             Self { date_order: None, direction: None, ..self },
-            Self { direction: None, ..self },
+            self.without_direction(),
             Self { date_order: None, ..self },
         ];
         shorter.into_iter().filter(|it| it.column.is_some())
+    }
+
+    /// Returns the option without a direction of the lines.
+    pub(crate) fn without_direction(self) -> Self {
+        Self { direction: None, ..self }
     }
 
     /// Whether this option leaves the order of the option `full` plausible.
@@ -104,21 +109,28 @@ pub(crate) struct Order {
     /// The readings of the times, which decide between two lines only if all of them agree.
     pub(super) times: Vec<Times>,
     pub(super) times_overrule_attempts: bool,
+    /// Whether the lecturer or the times state the direction. If not, the lines might also be
+    /// sorted by something else, such as the name.
+    pub is_direction_known: bool,
 }
 
 impl Order {
     /// Returns the line that was handed in first, unless there are no `lines`.
     pub(crate) fn first(&self, lines: &[usize]) -> Option<usize> {
-        let earlier_entries =
-            |line: usize| lines.iter().filter(|other| self.is_earlier(**other, line)).count();
-        let lines = lines.iter().copied();
-        // Attempts can contradict times, so that every line has an earlier entry.
+        let lines = self.possible_firsts(lines).into_iter();
         match self.option.direction {
-            Some(Direction::NewestFirst) => {
-                lines.min_by_key(|&line| (earlier_entries(line), std::cmp::Reverse(line)))
-            }
-            _ => lines.min_by_key(|&line| (earlier_entries(line), line)),
+            Some(Direction::NewestFirst) => lines.max(),
+            _ => lines.min(),
         }
+    }
+
+    /// Returns the lines between which only the direction decides which was handed in first.
+    pub(crate) fn possible_firsts(&self, lines: &[usize]) -> Vec<usize> {
+        let earlier_entries =
+            |line: &usize| lines.iter().filter(|other| self.is_earlier(**other, *line)).count();
+        // Attempts can contradict times, so that every line has an earlier entry.
+        let fewest = lines.iter().map(earlier_entries).min();
+        lines.iter().copied().filter(|line| Some(earlier_entries(line)) == fewest).collect()
     }
 
     fn is_earlier(&self, line: usize, other: usize) -> bool {

@@ -41,7 +41,7 @@ impl ClassList {
             _ => self.time_columns(),
         };
         let by_lines = Order { attempts: self.attempts(), ..Order::default() };
-        let (mut orders, mut sources, mut direction) = (Vec::new(), Vec::new(), given.direction);
+        let (mut orders, mut sources) = (Vec::new(), Vec::new());
         for &column in &columns {
             let readings = self.read_times(column, given.date_order);
             if readings.is_empty() && given.column.is_some() {
@@ -53,10 +53,8 @@ impl ClassList {
             orders.extend(self.by_times(OrderOption { column: Some(column), ..given }, readings));
         }
         if columns.is_empty() {
-            // The manual asks for this order in a list that has neither attempts nor times.
-            direction = direction.or(attempt_column.is_none().then_some(Direction::OldestFirst));
             orders.push(by_lines);
-            let lines = direction.map_or("the lines in either direction", Direction::in_words);
+            let lines = given.direction.map_or("the lines in any order", Direction::in_words);
             sources.push(lines.to_owned());
         }
         let mut description = sources.join(" or ");
@@ -68,7 +66,7 @@ impl ClassList {
                 description += &format!(" or the numbers in {}", self.describe(column));
             }
         }
-        Ok(Orders { all: self.in_each_direction(&orders, direction), description })
+        Ok(Orders { all: self.in_each_direction(&orders, given.direction), description })
     }
 
     /// Says in words what a value of `--order` means for this list.
@@ -89,7 +87,8 @@ impl ClassList {
         let order = |(date_order, times)| {
             let date_order = option.date_order.or(is_ambiguous.then_some(date_order));
             let option = OrderOption { date_order, ..option };
-            Order { option, attempts: self.attempts(), times: vec![times], times_overrule_attempts }
+            let (attempts, times) = (self.attempts(), vec![times]);
+            Order { option, attempts, times, times_overrule_attempts, ..Order::default() }
         };
         readings.into_iter().map(order).collect()
     }
@@ -99,7 +98,7 @@ impl ClassList {
         let columns = self.time_columns().into_iter();
         let readings = columns.flat_map(|column| self.read_times(column, option.date_order));
         let times = readings.map(|(_, times)| times).collect();
-        Order { option, attempts: self.attempts(), times, times_overrule_attempts: false }
+        Order { option, attempts: self.attempts(), times, ..Order::default() }
     }
 
     /// Completes each order with the `known` direction of the lines, or with each plausible one.
@@ -112,7 +111,11 @@ impl ClassList {
             for direction in known.map_or(Direction::BOTH.to_vec(), |it| vec![it]) {
                 let option = OrderOption { direction: Some(direction), ..order.option };
                 if all.iter().all(|other| other.option != option) {
-                    all.push(Order { option, ..order.clone() });
+                    all.push(Order {
+                        option,
+                        is_direction_known: known.is_some(),
+                        ..order.clone()
+                    });
                 }
             }
         }
@@ -227,7 +230,7 @@ impl ClassList {
         };
         let column_name = self.describe(column);
         match readings {
-            [] => format!("the lines in either direction, because {column_name} is unreadable"),
+            [] => format!("the lines in any order, because {column_name} is unreadable"),
             [(order, _)] if self.filled_cells(column).any(depends_on_order) => {
                 format!("the times in {column_name} as {}", order.in_words())
             }

@@ -1,4 +1,5 @@
 //! `check --links` and `worksheet` with class lists as forms and spreadsheets export them.
+mod activities;
 mod certainty;
 mod encodings;
 mod exports;

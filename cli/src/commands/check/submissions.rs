@@ -115,7 +115,7 @@ fn grade_class(
         let listed = Vec::from_iter(assignment.iter().flat_map(Assignment::students));
         gradebook.check_ids(readings.rows(), &listed)?;
         messages.notes.push(format!("{name}: note: {}", readings.description));
-        activities::report(&name, readings.rows(), assignment.is_some(), messages);
+        activities::report(&name, readings.rows(), messages);
         let Export { csv, summary } = gradebook.export(&readings, &listed, &title(file), messages);
         Ok(Grades { output: csv, outcome: outcome(readings.rows()), summary: Some(summary) })
     } else {

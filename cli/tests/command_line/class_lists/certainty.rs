@@ -60,7 +60,8 @@ fn a_doubtful_row_leaves_out_each_student_whose_first_link_it_might_be() {
     ] {
         let links = format!("Name,Email,Student ID,Link\n{rows}");
         let dir = class("certainty-identity", &links, LISTED);
-        assert_eq!(points(&export(&dir, 1, ASSIGNED)), expected, "{rows}");
+        let printed = export(&dir, 1, &format!("{ASSIGNED} --order oldest-first"));
+        assert_eq!(points(&printed), expected, "{rows}");
     }
 }
 
@@ -71,7 +72,7 @@ fn a_doubtful_row_also_counts_against_a_retry_without_an_assignment() {
         ("Ivy,1,FULL\nIvy,,PARTLY\nIvy,2,FULL", "Ivy (1) 7, Ivy (2) out"),
     ] {
         let dir = class("certainty-no-list", &format!("Name,Student ID,Link\n{rows}"), "");
-        assert_eq!(points(&export(&dir, 1, "moodle:7")), expected, "{rows}");
+        assert_eq!(points(&export(&dir, 1, "moodle:7 --order oldest-first")), expected, "{rows}");
     }
 }
 
@@ -95,7 +96,7 @@ fn attempts_and_times_decide_which_link_is_the_first() {
         ("Completed", "1/12/26 9:00", "1/12/26 9:00", "Ivy out"),
         ("Completed", "1/12/26 9:00", "", "Ivy out"),
         ("Completed", "2026-12-01 9:00 CET", "2026-12-01 8:30 UTC", "Ivy out"),
-        ("Completed", "yes", "yes", "Ivy 7"),
+        ("Completed", "yes", "yes", "Ivy out"),
     ] {
         let links =
             format!("Name,Email,{heading},Link\nIvy,i@x,{upper},FULL\nIvy,i@x,{lower},PARTLY");
@@ -137,41 +138,39 @@ fn a_cut_link_counts_only_through_a_later_link_that_completes_it() {
     let links = format!(
         "Name,Email,Link\nIvy,i@x,{cut}\nJon,j@x,{cut}\nJon,j@x,\"{other}\"\n\
          Jon,j@x,\"{PRACTICE}\"\nKim,k@x,{cut}\nKim,k@x,\"{other}\"\nLou,l@x,#r1.eN\n\
-         Max,m@x,https://example.org/\nNia,n@x,#exercise=2&level=easy\nNia,n@x,FULL"
+         Max,m@x,https://example.org/\nNia,n@x,?practice=7&v=1\nNia,n@x,\"{PRACTICE}\""
     );
     let dir = class("certainty-cut", &links, "");
     expect![[r#"
         who,Email,a,why
-        Jon,j@x,2,"no misconception matches; submission 3 of 3; same exercise as Ivy"
-        Nia,n@x,3,submission 2 of 2
-        note: Jon: line 3 is not counted: the link ends after 1 of 3 answers; no misconception matches; submission 1 of 3; same exercise as Ivy
+        Jon,j@x,2,"no misconception matches; submission 3 of 3"
+        Nia,n@x,2,"no misconception matches; submission 2 of 2"
+        note: Jon: line 3 is not counted: the link ends after 1 of 3 answers; no misconception matches; submission 1 of 3
         note: Jon: 2 points for the first valid link (line 5)
         note: Nia: line 10 is not counted: the link has no answers; submission 1 of 2
-        note: Nia: 3 points for the first valid link (line 11)
-        a.csv: warning: the links are for 2 activities: `practice 7 vote` (6 links), `exercise 2 easy` (1 link)
-          Only each student's first valid link counts. To choose the activity, delete the other links or add `--assignment FILE`.
-        warning: Ivy: line 2 is not counted: the link ends after 1 of 3 answers; no misconception matches; same exercise as Jon
+        note: Nia: 2 points for the first valid link (line 11)
+        warning: Ivy: line 2 is not counted: the link ends after 1 of 3 answers; no misconception matches
         warning: Ivy: left out: the link on line 2 is incomplete; replace it with the whole link, or delete it
-        warning: Kim: line 6 is not counted: the link ends after 1 of 3 answers; no misconception matches; submission 1 of 2; same exercise as Ivy
+        warning: Kim: line 6 is not counted: the link ends after 1 of 3 answers; no misconception matches; submission 1 of 2
         warning: Kim: left out: the link on line 6 is incomplete; replace it with the whole link, or delete it
         warning: Lou: line 8 is not counted: the link is damaged: part of it is missing or was changed
         warning: Lou: left out: the link on line 8 is incomplete; replace it with the whole link, or delete it
         warning: Max: line 9 is not counted: no link found on this line
         warning: Max: left out: the link on line 9 is incomplete; replace it with the whole link, or delete it
-    "#]].assert_eq(&export(&dir, 1, "moodle:3"));
+    "#]].assert_eq(&export(&dir, 1, "moodle:3 --order oldest-first"));
     assert_like(&dir.exits(1, "check --links a.csv --csv").out, "…\nIvy,…,33%,33,Ivy,i@x…");
 }
 
 #[test]
 fn a_lesson_that_the_grader_lacks_gives_no_points_until_it_is_passed() {
     let own = url(&perfect(lesson("own"), &[]).to_link());
-    let links = format!("Name,Email,Link\nIvy,i@x,{own}\nIvy,i@x,PARTLY\nJon,j@x,FULL");
+    let links = format!("Name,Email,Link\nIvy,i@x,{own}\nJon,j@x,");
     let dir = class("certainty-lesson", &links, "");
     let printed = export(&dir, 1, "moodle:7");
-    assert_eq!(points(&printed), "Jon 7, Ivy out");
+    assert_eq!(points(&printed), "Jon 0, Ivy out");
     assert_like(&printed, "…warning: Ivy: …--challenges…");
     dir.write("own/lesson.raft", "cluster nodes=3\nmark start\n");
-    assert_eq!(points(&export(&dir, 1, "moodle:7 --challenges own")), "Ivy 7, Jon 7");
+    assert_eq!(points(&export(&dir, 1, "moodle:7 --challenges own")), "Ivy 7, Jon 0");
 }
 
 #[test]

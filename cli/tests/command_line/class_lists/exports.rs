@@ -67,7 +67,8 @@ fn the_headings_and_digits_of_chinese_and_japanese_forms_are_read() {
 fn the_number_of_a_response_is_not_part_of_a_name() {
     for top in ["ID,メール,名前,リンク", "Nro,Osoite,Nimi,Vastaus"] {
         let links = format!("{top}\n1,i@x,Ivy,PARTLY\n2,i@x,Ivy,FULL");
-        let printed = export(&class("exports-number", &links, ""), 1, "moodle:7");
+        let printed =
+            export(&class("exports-number", &links, ""), 1, "moodle:7 --order oldest-first");
         assert_like(&printed, "…\nIvy,i@x,5,…");
     }
 }

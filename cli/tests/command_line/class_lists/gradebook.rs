@@ -37,8 +37,8 @@ fn moodle_gets_the_first_valid_link_of_each_student_scaled_to_the_maximum() {
         note: Ben: 10 points for the first valid link (line 3)
         note: Chi: 0 points: no link found on this line
     "#]]
-    .assert_eq(&export(&dir, 1, "moodle:10"));
-    assert_like(&export(&dir, 1, "moodle:2.5"), "…a@x,1.79,…b@x,2.5,…");
+    .assert_eq(&export(&dir, 1, "moodle:10 --order oldest-first"));
+    assert_like(&export(&dir, 1, "moodle:2.5 --order oldest-first"), "…a@x,1.79,…b@x,2.5,…");
 }
 
 #[test]
@@ -89,7 +89,7 @@ fn a_doubtful_row_neither_gives_nor_takes_points() {
         warning: Chi Wu: left out: line 4 might be this student's submission; correct its name, email or ID, or delete it
         warning: Dan Roe: left out: line 4 might be this student's submission; correct its name, email or ID, or delete it
         warning: Eve Orr: left out: line 4 might be this student's submission; correct its name, email or ID, or delete it
-    "#]].assert_eq(&export(&dir, 1, "moodle:7 --assignment links.csv"));
+    "#]].assert_eq(&export(&dir, 1, "moodle:7 --assignment links.csv --order oldest-first"));
 }
 
 #[test]

@@ -85,6 +85,28 @@ fn an_option_from_the_warning_settles_the_order() {
 }
 
 #[test]
+fn the_lines_of_a_list_without_times_have_no_order_until_the_lecturer_gives_one() {
+    for (list, direction) in both_directions("Group", "a", "a") {
+        let dir = class("readings-lines", &format!("{list}\na,b@x,Ben,FULL"), "");
+        assert_eq!(points(&export(&dir, "")), "Ben 7, Ada out");
+        assert_settled_by(&dir, "", &format!("--order {direction}"), "Ada 5, Ben 7");
+    }
+    let mails = "From: Ada <a@x>\n\nFULL\nFrom: Ada <a@x>\n\nPARTLY";
+    assert_settled_by(&class("readings-lines", mails, ""), "", "--order newest-first", "Ada 5");
+}
+
+#[test]
+fn a_row_in_the_middle_might_be_the_first() {
+    for (heading, cell, option) in
+        [("Group", "a", "--order oldest-first"), ("Date", "2026-12-01", "--order A:oldest-first")]
+    {
+        let rows = ["FULL", "PARTLY", "FULL"].map(|link| format!("\n{cell},a@x,Ada,{link}"));
+        let list = format!("{heading},Email,Name,Link{}", rows.concat());
+        assert_settled_by(&class("readings-middle", &list, ""), "", option, "Ada 7");
+    }
+}
+
+#[test]
 fn attempts_that_contradict_the_times_are_a_second_reading() {
     let ben = "2026-12-03 9:00,1,b@x,Ben,FULL\n2026-12-02 9:00,1,b@x,Ben,PARTLY";
     for (list, _) in both_directions("Timestamp,Attempt", "2026-12-01 9:00,2", "2026-12-05 9:00,1")

@@ -58,8 +58,9 @@ pub(super) struct Graded {
     pub score: Option<(usize, usize)>,
     /// The seed of a challenge, unless it is the default.
     pub seed: Option<u64>,
-    /// Whether the questions come from a seed, so that students usually have different ones.
-    pub is_generated: bool,
+    /// If the questions come from a seed, the name of the activity without it, as in `exercise
+    /// easy`. Students usually have different variants of such an activity.
+    pub variant_of: Option<String>,
     /// Whether the link says that it is not from the student's first attempt.
     pub is_retry: bool,
     pub flaw: Option<Flaw>,
@@ -205,7 +206,7 @@ fn grade_exercise(link: ExerciseLink, graded: &mut Graded) -> Result<Grade, Stri
     let exercise = exercise.map_err(|reason| graded.flawed(Flaw::Cut, reason))?;
     let answers = link.answers.ok_or_else(|| graded.flawed(Flaw::NoAnswers, NO_ANSWERS))?;
     let grade = exercise.grade(&answers);
-    graded.is_generated = true;
+    graded.variant_of = Some(format!("exercise {}", link.level.name()));
     graded.score = Some((grade.correct(), grade.total()));
     let mut mistakes = Vec::new();
     if grade.reachable {
@@ -231,7 +232,7 @@ fn grade_practice(link: &PracticeLink, graded: &mut Graded) -> Result<Grade, Str
         return Err(graded.flawed(Flaw::NoAnswers, NO_ANSWERS));
     }
     let grade = link.to_set().grade(&link.answers);
-    graded.is_generated = true;
+    graded.variant_of = Some(format!("practice v{} {}", link.version, link.kinds));
     graded.score = Some((grade.right, grade.count));
     graded.note_attempt(link.attempt);
     if grade.right == grade.count {

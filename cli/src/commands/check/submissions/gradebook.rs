@@ -8,6 +8,7 @@ mod ids;
 mod lms;
 mod remarks;
 
+use super::activities;
 use super::messages::Messages;
 use super::readings::Readings;
 use super::report::{MAX_REASON_LENGTH, sanitize};
@@ -73,6 +74,8 @@ enum Omission<'a> {
     /// Says what the lecturer has to correct in the class list.
     NeedsCorrection(String),
     ReadingsDisagree(Vec<Verdict<'a>>),
+    /// The links are for several activities, and nothing says which one was assigned.
+    UnknownActivity,
 }
 
 impl Gradebook {
@@ -119,6 +122,9 @@ impl Gradebook {
             }
         }
         messages.warnings.extend(agreement::ask(readings, &lines));
+        let waiting =
+            lines.iter().filter(|it| matches!(it.counted, Err(Omission::UnknownActivity)));
+        messages.warnings.extend(activities::ask(readings.rows(), waiting.map(|line| line.name)));
         let written = lines.iter().filter(|line| line.counted.is_ok()).count();
         let left_out = lines.len() - written + students_without_line;
         let summary =
@@ -140,8 +146,13 @@ impl Gradebook {
         }
         let indexes =
             Vec::from_iter(readings.selections.iter().map(|it| RowsBySlot::new(&it.rows)));
+        let is_activity_unknown = listed.is_empty() && activities::are_several(rows);
         let line = |(student, own): (usize, Vec<&'a Row>)| {
-            let counted = agreement::agreed_rows(self.verdicts(student, readings, &indexes));
+            let mut counted = agreement::agreed_rows(self.verdicts(student, readings, &indexes));
+            // A student without a valid link has 0 points for any activity.
+            if is_activity_unknown && counted.as_ref().is_ok_and(|it| !it[0].claims.is_empty()) {
+                counted = Err(Omission::UnknownActivity);
+            }
             let name = match (listed.get(student), &counted) {
                 (Some(listed), _) => &listed.name,
                 (None, Ok(counted)) => &counted[0].name,
@@ -171,8 +182,11 @@ impl Gradebook {
             for order in &readings.orders.all {
                 let counted = rows.counted(student, order);
                 let points = counted.as_ref().ok().map(|counted| self.points(counted));
-                let (columns, order) = (&selection.columns, order.option);
-                verdicts.push(Verdict { columns, order, counted, points });
+                let columns = &selection.columns;
+                verdicts.push(Verdict { columns, order: order.option, counted, points });
+                if !order.is_direction_known && rows.needs_direction(student, order) {
+                    verdicts.push(Verdict::unsorted(columns, order.option));
+                }
             }
         }
         verdicts

@@ -151,7 +151,8 @@ fn explain_missing_link(student: &Student, library: &Library) -> &'static str {
 /// Points out submissions of the same exercise, because a copied link looks like that. If the whole
 /// class has the same exercise, it was assigned that way.
 fn note_shared_exercises(rows: &mut [Row]) {
-    let groups = group_by(rows, |row| row.graded.is_generated.then_some(&row.graded.challenge));
+    let groups =
+        group_by(rows, |row| row.graded.variant_of.as_ref().and(Some(&row.graded.challenge)));
     if groups.len() > 1 {
         note_groups(rows, &groups, "exercise");
     }

@@ -16,6 +16,14 @@ pub(super) struct Verdict<'a> {
     pub points: Option<f64>,
 }
 
+impl<'a> Verdict<'a> {
+    /// Returns the verdict if the points depend on lines that are in no order of arrival.
+    pub(super) fn unsorted(columns: &'a [ColumnLetter], order: OrderOption) -> Self {
+        let counted = Err("the list does not show which link came first; add `--order`".to_owned());
+        Self { columns, order: order.without_direction(), counted, points: None }
+    }
+}
+
 /// One answer to a question about the list.
 struct Answer {
     options: String,

@@ -4,6 +4,7 @@ use super::super::grade::Flaw;
 use super::super::row::{Row, Slot};
 use crate::class_list::Order;
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 
 /// The rows of each task of each student.
 #[derive(Default)]
@@ -30,22 +31,39 @@ impl<'a> RowsBySlot<'a> {
 
     /// Returns the row that counts for each task of a student, or else what has to be corrected.
     pub(super) fn counted(&self, student: usize, order: &Order) -> Result<Vec<&'a Row>, String> {
-        let slots = Slot { student, task: 0 }..=Slot { student, task: usize::MAX };
-        let counted = self.own.range(slots).map(|(slot, own)| match self.claims.get(slot) {
-            Some(claims) => first_valid_row(student, claims.clone(), order),
-            None => row_without_points(student, own),
-        });
+        let counted =
+            self.own.range(slots_of(student)).map(|(slot, own)| match self.claims.get(slot) {
+                Some(claims) => first_valid_row(student, claims.clone(), order, None),
+                None => row_without_points(student, own),
+            });
         counted.collect()
+    }
+
+    /// Whether a task of a student has another score if the lines are not in the order of arrival
+    /// in either direction, so that a line in the middle can be the first.
+    pub(super) fn needs_direction(&self, student: usize, order: &Order) -> bool {
+        self.claims.range(slots_of(student)).any(|(_, claims)| {
+            let share =
+                |line| first_valid_row(student, claims.clone(), order, line).ok().map(Row::share);
+            let expected = share(None);
+            claims.iter().any(|row| share(row.line) != expected)
+        })
     }
 }
 
+fn slots_of(student: usize) -> RangeInclusive<Slot> {
+    Slot { student, task: 0 }..=Slot { student, task: usize::MAX }
+}
+
+/// The `favoured` line comes first wherever the attempts and the times allow that.
 fn first_valid_row<'a>(
     student: usize,
     mut candidates: Vec<&'a Row>,
     order: &Order,
+    favoured: Option<usize>,
 ) -> Result<&'a Row, String> {
     loop {
-        let first = earliest(&candidates, order);
+        let first = earliest(&candidates, order, favoured);
         let line = first.line.unwrap_or_default();
         check_owner(first, student)?;
         // A link without answers says nothing about the result that follows it.
@@ -91,7 +109,9 @@ fn check_owner(row: &Row, student: usize) -> Result<(), String> {
 }
 
 /// Returns the row that arrived first. Of the links on one line, that is the leftmost.
-fn earliest<'a>(rows: &[&'a Row], order: &Order) -> &'a Row {
-    let line = order.first(&Vec::from_iter(rows.iter().filter_map(|row| row.line)));
+fn earliest<'a>(rows: &[&'a Row], order: &Order, favoured: Option<usize>) -> &'a Row {
+    let lines = Vec::from_iter(rows.iter().filter_map(|row| row.line));
+    let favoured = favoured.filter(|line| order.possible_firsts(&lines).contains(line));
+    let line = favoured.or_else(|| order.first(&lines));
     rows.iter().find(|row| row.line == line).expect("the line is that of a row")
 }

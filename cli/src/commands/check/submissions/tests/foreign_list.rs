@@ -138,7 +138,7 @@ impl ForeignList {
     /// Returns the responses that are the first under some order.
     fn possible_firsts<'a>(&self, rows: &[&'a Response]) -> Vec<&'a Response> {
         if self.locale.month_prefix.is_some() {
-            return vec![rows[0], rows[rows.len() - 1]];
+            return rows.to_vec();
         }
         let has_unknown_words = self.locale.half_days.as_ref().is_some_and(|it| it[0] != "AM");
         let mut firsts = Vec::new();
