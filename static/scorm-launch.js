@@ -2,7 +2,7 @@
 // Starts the activity of a SCORM package, and records its results. Only the launch page of a package describes an
 // activity, so this script does nothing on other pages.
 import { BASE, load, loadPuzzleModule, trouble } from './load.js';
-import { Session } from './scorm-session.js';
+import { Session, hash } from './scorm-session.js';
 
 /** @typedef {import('./scorm-package.js').Activity} Activity */
 /** @typedef {import('./scorm-session.js').Result} Result */
@@ -16,6 +16,10 @@ const NOTES = {
   offline: [
     'You are offline, so your course does not have your latest work. Keep this page open until you are online again.',
     '网络已断开，课程尚未收到你最近的作答。请保持此页面打开，直到网络恢复。',
+  ],
+  elsewhere: [
+    'This activity is now open in another window. Continue there, or open this activity from the course again.',
+    '此活动已在另一个窗口中打开。请在那里继续，或从课程中重新打开此活动。',
   ],
   'no-lms': [
     'Your score is not recorded, because this page is not connected to a learning management system. Open it from your course.',
@@ -38,21 +42,12 @@ const WORK_LINK = ['Keep this link to your latest work.', '请保存这个链接
 const SEEDS = 100_000;
 
 /**
- * Returns a seed from 1 to `SEEDS`, using the 32-bit FNV-1a hash.
- * @param {string} text
- */
-const seedFrom = (text) => {
-  const hash = new TextEncoder().encode(text).reduce((sum, byte) => Math.imul(sum ^ byte, 0x01000193), 0x811c9dc5);
-  return ((hash >>> 0) % SEEDS) + 1;
-};
-
-/**
  * Returns the options for a student. The seed also depends on the activity, so that next week's package has new tasks.
  * @param {Activity} activity
  * @param {string | undefined} studentId
  */
 const optionsFor = ({ options, seeded }, studentId) =>
-  (seeded && studentId ? { ...options, [seeded]: seedFrom(JSON.stringify([studentId, options])) } : options);
+  (seeded && studentId ? { ...options, [seeded]: (hash(JSON.stringify([studentId, options])) % SEEDS) + 1 } : options);
 
 /**
  * Returns the URL that opens a result in the package's full app, unless the run is too long for a link.
@@ -146,13 +141,14 @@ const launch = async (root, activity) => {
     if (note.dataset.status !== name) note.textContent = NOTES[name][language];
     note.dataset.status = name;
     note.hidden = false;
+    if (name === 'elsewhere') root.remove();
     const url = result && ['too-long', 'failed'].includes(name) ? urlOf(result) : undefined;
     if (url) workLink.href = url;
     if (!url) workLink.remove();
     else if (!workLink.isConnected) note.append(workLink);
   };
 
-  const session = Session.start(showNote);
+  const session = Session.start(showNote, activity.options);
   showNote(session ? 'connecting' : 'no-lms');
   const show = activity.seeded === 'exercise' ? showExercise : showRun;
   const options = optionsFor(activity, session?.studentId);

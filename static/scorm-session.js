@@ -1,5 +1,8 @@
 // @ts-check
 // A student's session with an LMS, as in the SCORM 1.2 Run-Time Environment.
+//
+// An LMS tells a window nothing about other windows, and gets nothing from a window that closes offline. So the browser
+// keeps a backup of the student's latest result, and each new window takes the activity over from there.
 
 /**
  * @typedef {object} Result
@@ -10,13 +13,19 @@
  * @property {boolean} [isAnswered] Whether the student has answered a question, which a score of 0 does not show.
  */
 
-/** @typedef {'unscored' | 'saved' | 'final' | 'too-long' | 'offline' | 'failed'} Status What the LMS has. */
+/** @typedef {'unscored' | 'saved' | 'final' | 'too-long' | 'offline' | 'failed' | 'elsewhere'} Status What the LMS has. */
 
 /**
- * Is called after each try to store a result.
+ * @typedef {object} Backup
+ * @property {Result} [result]
+ * @property {number[]} known The hashes of the states that the result continues, one of which the LMS should have.
+ */
+
+/**
+ * Is called after each try to store a result, and when another window takes over.
  * @callback OnStatus
  * @param {Status} status
- * @param {Result} result
+ * @param {Result} [result]
  * @returns {void}
  */
 
@@ -38,6 +47,12 @@ const RETRY_TIME = 10_000;
 
 /** @param {unknown} reply */
 const succeeded = (reply) => String(reply) === 'true';
+
+/**
+ * Returns the 32-bit FNV-1a hash of a text.
+ * @param {string} text
+ */
+export const hash = (text) => new TextEncoder().encode(text).reduce((sum, byte) => Math.imul(sum ^ byte, 0x01000193), 0x811c9dc5) >>> 0;
 
 /**
  * Finds the adapter in a window or its ancestors, or else in the window that opened them.
@@ -76,8 +91,13 @@ export class Session {
   #api;
   #onStatus;
   #startTime = performance.now();
-  /** @type {Result | undefined} The latest result, until it is passed to the LMS. */
-  #unsent;
+  /** The key of the backup. It is empty if the LMS does not say who the student is. */
+  #key;
+  /** @type {Backup} */
+  #backup;
+  /** Whether the result in the backup has yet to be passed to the LMS. */
+  #isUnsent;
+  #isFinished = false;
   #isOffline = false;
   /** Moodle never resends a value whose commit failed, so a later successful commit proves nothing. */
   #hasFailed = false;
@@ -87,71 +107,121 @@ export class Session {
   /**
    * Starts a session that ends with the page. Returns `undefined` if there is no LMS, or if it rejects the session.
    * @param {OnStatus} onStatus
+   * @param {unknown} activity Tells apart the packages that an LMS has served from one URL.
    */
-  static start(onStatus) {
+  static start(onStatus, activity) {
     const api = findApi(window);
-    return api && succeeded(api.LMSInitialize('')) ? new Session(api, onStatus) : undefined;
+    return api && succeeded(api.LMSInitialize('')) ? new Session(api, onStatus, activity) : undefined;
   }
 
   /**
    * @param {Api} api
    * @param {OnStatus} onStatus
+   * @param {unknown} activity
    */
-  constructor(api, onStatus) {
+  constructor(api, onStatus, activity) {
     this.#api = api;
     this.#onStatus = onStatus;
+    this.studentId = this.#get('cmi.core.student_id');
+    this.#key = this.studentId && `raftglass.scorm.1 ${JSON.stringify([this.studentId, location.pathname, activity])}`;
+    const state = this.#get('cmi.suspend_data');
+    // If the backup does not know the state of the LMS, the student went on in another browser or has a new attempt.
+    const backup = this.#useStorage(() => JSON.parse(localStorage[this.#key]));
+    this.#backup = backup?.known?.includes(hash(state)) ? backup : { known: [hash(state)] };
+    this.#isUnsent = Boolean(this.#backup.result);
+    /** The state to resume from, which is empty on the first visit. */
+    this.state = this.#backup.result?.state || state;
+    this.#saveBackup();
+
+    addEventListener('storage', ({ key, newValue }) => {
+      if (key !== this.#key || !newValue) return;
+      this.#finish();
+      onStatus('elsewhere');
+    });
     addEventListener('online', () => this.#sendIfOnline());
     addEventListener('beforeunload', (event) => {
       if (this.#isOffline) event.preventDefault();
     });
     addEventListener('pagehide', () => {
+      // What is sent only now might not arrive.
+      if (!this.#isUnsent && !this.#hasFailed && !this.#isFinished) this.#useStorage(() => localStorage.removeItem(this.#key));
       this.#send();
-      this.#commit({});
-      api.LMSFinish('');
+      this.#finish();
       // The page can return from the back/forward cache, but a finished session cannot.
       addEventListener('pageshow', () => location.reload());
     });
-  }
-
-  get studentId() {
-    return this.#get('cmi.core.student_id');
-  }
-
-  /** The state to resume from, which is empty on the first visit. */
-  get state() {
-    return this.#get('cmi.suspend_data');
   }
 
   /**
    * Stores a result now, or as soon as the server can be reached.
    * @param {Result} result
    */
-  record(result) {
+  async record(result) {
+    if (this.#isFinished) return;
     // A student can solve a challenge and then start it again before anything is sent.
-    const { score = 0, complete = false } = this.#unsent ?? {};
-    this.#unsent = { ...result, score: Math.max(score, result.score), complete: complete || result.complete };
-    return this.#sendIfOnline();
+    const { score = 0, complete = false, isAnswered = false } = this.#backup.result ?? {};
+    this.#backup.result = {
+      ...result,
+      score: Math.max(score, result.score),
+      complete: complete || result.complete,
+      isAnswered: isAnswered || result.isAnswered,
+    };
+    this.#isUnsent = true;
+    this.#saveBackup();
+    await this.#sendIfOnline();
   }
 
   /** Without a connection, Moodle reports success and never sends those values again. So it must not get them yet. */
   async #sendIfOnline() {
-    if (!this.#unsent) return;
+    if (!this.#isUnsent) return;
     const isReachable = await isServerReachable();
     clearTimeout(this.#retry);
     if (isReachable) {
-      this.#send();
-    } else if (this.#unsent) {
+      this.#send(true);
+    } else if (this.#isUnsent) {
       this.#isOffline = true;
-      this.#onStatus('offline', this.#unsent);
+      this.#onStatus('offline', this.#backup.result);
       this.#retry = setTimeout(() => this.#sendIfOnline(), RETRY_TIME);
     }
   }
 
-  #send() {
-    const result = this.#unsent;
-    this.#unsent = undefined;
+  #send(isReachable = false) {
+    const { result, known } = this.#backup;
+    if (!result || !this.#isUnsent) return;
+    this.#isUnsent = false;
     this.#isOffline = false;
-    if (result) this.#onStatus(this.#store(result), result);
+    this.#onStatus(this.#store(result), result);
+    // Once the LMS has a state, it has none again only in a new attempt.
+    const hasState = isReachable && !this.#hasFailed;
+    this.#backup.known = [...known, hash(result.state)].filter((it) => !hasState || it !== hash(''));
+    this.#saveBackup();
+  }
+
+  #finish() {
+    if (this.#isFinished) return;
+    this.#isFinished = true;
+    this.#isUnsent = false;
+    this.#isOffline = false;
+    this.#commit({});
+    this.#api.LMSFinish('');
+  }
+
+  /** The time of the window makes the value a new one, because other windows hear only of changes. */
+  #saveBackup() {
+    this.#useStorage(() => localStorage.setItem(this.#key, JSON.stringify({ ...this.#backup, window: performance.timeOrigin })));
+  }
+
+  /**
+   * Returns the result of `use`, or nothing if the storage is blocked or full, or lacks the backup.
+   * @template T
+   * @param {() => T} use
+   */
+  #useStorage(use) {
+    try {
+      return this.#key ? use() : undefined;
+    } catch {
+      return undefined;
+    }
   }
 
   /**

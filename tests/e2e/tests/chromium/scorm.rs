@@ -1,5 +1,6 @@
 //! Downloads SCORM packages from Share, and plays them in `pages/lms.html` against scorm-again.
 
+mod backup;
 mod contents;
 mod grades;
 
@@ -82,7 +83,7 @@ impl Course {
         assert_eq!(Some(bytes.to_string()), size);
         let has_puzzle_page = ["exercise", "links"].contains(&name);
         let has_many_lessons =
-            ["exam", "review", "no-range", "offline", "practice"].contains(&name);
+            ["exam", "review", "no-range", "offline", "backup", "practice"].contains(&name);
         let may_be_larger = has_puzzle_page || has_many_lessons;
         assert!(bytes < UPLOAD_LIMIT || may_be_larger, "{name} has {bytes} bytes");
         assert_eq!(has_warning, bytes > UPLOAD_LIMIT, "{name} has {bytes} bytes");
@@ -158,7 +159,10 @@ impl Course {
     }
 
     async fn finish(self) -> Result {
-        let stored = "localStorage.length + sessionStorage.length";
+        // A backup stays if a package is closed right after an answer, or is still open.
+        let stored =
+            "Object.keys(localStorage).filter((key) => !key.startsWith('raftglass.scorm.')).length
+            + sessionStorage.length";
         self.page.expect(stored, 0).await?;
         self.finish_with_storage().await
     }

@@ -5,7 +5,7 @@ use e2e::{Page, Result, Site, workspace};
 use serde_json::json;
 
 impl Course {
-    async fn expect_note(&self, status: &str) -> Result {
+    pub(super) async fn expect_note(&self, status: &str) -> Result {
         let script = format!("await student.expectNote('{status}')");
         self.page.js(&script).await.map(drop)
     }
@@ -48,15 +48,15 @@ async fn the_score_starts_with_the_first_answer_and_survives_being_offline() -> 
     course.finish().await
 }
 
-/// Runs `script` in the LMS. `visit()` starts a session, whose statuses go to `statuses`.
-async fn with_sessions(script: &str) -> Result<serde_json::Value> {
+/// Runs `script` in the LMS. `visit()` starts Ada's session, whose statuses go to `statuses`.
+pub(super) async fn with_sessions(script: &str) -> Result<serde_json::Value> {
     let site = Site::lms(&workspace().join("static"), PREFIX).await?;
     let page = Page::open_url(&site.url("lms.html")).await?;
     let script = format!(
         "const {{ Session }} = await import('{PREFIX}/scorm-session.js');
         const statuses = [];
-        const visit = () => {{
-            startRuntime('ada');
+        const visit = (id = 'ada') => {{
+            startRuntime(id);
             return Session.start((status) => statuses.push(status));
         }};
         {script}
