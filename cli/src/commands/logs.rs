@@ -38,7 +38,8 @@ enum Format {
     Json,
 }
 
-/// Reads the logs and prints the analysis. Fails if nothing in them concerns etcd.
+/// Reads the logs and prints the analysis. Fails if nothing in them concerns etcd, or if they are
+/// from several clusters.
 pub(crate) fn run(options: &Options, language: Language) -> Result<Outcome, CliError> {
     let mut reader = Reader::default();
     for path in &options.files {
@@ -46,6 +47,9 @@ pub(crate) fn run(options: &Options, language: Language) -> Result<Outcome, CliE
     }
     reader.close();
     let analysis = reader.analysis();
+    if !analysis.clusters.is_empty() {
+        return Err(CliError::Failed(analysis.describe_clusters(language).join("\n  ")));
+    }
     let progress = reader.progress();
     let notes = reader.notes(&analysis);
     let printed = match options.format {

@@ -31,6 +31,18 @@ fn files_without_etcd_log_lines_are_named() {
 }
 
 #[test]
+fn the_logs_of_two_clusters_get_no_diagnosis() {
+    let other = "tests/recordings/logs/etcd-3.5/hand-over";
+    for format in ["text", "json"] {
+        let run = exits(1, &format!("logs {PAUSED} {other} --format {format}"));
+        assert_eq!(run.out, "");
+        for expected in ["2 different clusters", PAUSED, other, "cluster ID cc9f34ff3fe6ac9c"] {
+            assert!(run.err.contains(expected), "{expected}: {}", run.err);
+        }
+    }
+}
+
+#[test]
 fn a_file_with_only_a_panic_of_etcd_is_not_named_as_lacking_entries() {
     let dir = TestDir::new("logs-panic");
     dir.write(

@@ -3,6 +3,7 @@ mod alternatives;
 mod causes;
 mod certainty;
 mod clock;
+mod clusters;
 mod coverage;
 mod disruption;
 mod event_index;
@@ -29,7 +30,7 @@ mod restores;
 mod roster;
 mod timeline;
 
-pub use model::{Analysis, Leadership, Member, Silence, Span, Vote};
+pub use model::{Analysis, ClusterFiles, Leadership, Member, Silence, Span, Vote};
 
 use crate::collector::Collector;
 use crate::event::LineLocation;
@@ -41,6 +42,10 @@ use history::History;
 /// Runs every analysis step on the collected records. `files` holds the file names.
 pub(crate) fn analyze(collector: &Collector, files: &[String]) -> Analysis {
     let mut history = History::new(collector);
+    let clusters = history.clusters.choices(files);
+    if !clusters.is_empty() {
+        return Analysis { files: files.to_vec(), clusters, ..Analysis::default() };
+    }
     history.set_processes(lifecycle::find_processes(&history));
     let (leaders, mut findings) = history.without_other_clusters(|history| {
         let mut leaders = leaders::find_leaders(history);
@@ -82,6 +87,7 @@ pub(crate) fn analyze(collector: &Collector, files: &[String]) -> Analysis {
     let mut analysis = Analysis {
         files: files.to_vec(),
         other_files: Vec::new(),
+        clusters,
         unreadable: history
             .mixed_files
             .iter()

@@ -24,7 +24,7 @@ mod text;
 mod time;
 mod unpack;
 
-pub use analysis::{Analysis, Leadership, Member, Silence, Span, Vote};
+pub use analysis::{Analysis, ClusterFiles, Leadership, Member, Silence, Span, Vote};
 pub use bilingual::Language;
 pub use event::{
     ConnectionError, Event, EventKind, Failure, LineLocation, LogEnd, Role, VoteOutcome,

@@ -179,8 +179,11 @@ impl Reader {
 
     /// If `analysis`, the result of [`analysis`](Self::analysis), shows neither a leader nor a
     /// cause, says what the first lines of the input mean and which lines are needed. Returns
-    /// nothing otherwise, or if the input does not concern etcd.
+    /// nothing otherwise, or if the input does not concern exactly one etcd cluster.
     pub fn notes(&self, analysis: &Analysis) -> Vec<Note> {
+        if !analysis.clusters.is_empty() {
+            return Vec::new();
+        }
         self.excerpt.notes(analysis, self.progress.etcd > 0)
     }
 

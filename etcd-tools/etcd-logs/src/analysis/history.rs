@@ -1,5 +1,6 @@
 //! The events of all members in time order, with the queries that the analysis needs.
 use super::clock;
+use super::clusters::Clusters;
 use super::event_index::{EventIndex, Topic};
 use super::exits::Exits;
 use super::lifecycle::find_processes;
@@ -53,14 +54,17 @@ pub(super) struct History {
     /// The number by which each restore has raised the terms in `events`, if there was a restore.
     pub term_stride: Option<u64>,
     pub membership: Membership,
+    pub clusters: Clusters,
 }
 
 impl History {
     /// Resolves the author of each record, corrects clock skew, and sorts and deduplicates the
-    /// events. Drops the election events of other clusters, and derives the timer settings and the
-    /// configurations. Leaves `leaderships` and `processes` empty.
+    /// events. Drops the election events of other clusters and all events of unrelated ones, and
+    /// derives the timer settings and the configurations. Leaves `leaderships` and `processes`
+    /// empty.
     pub(super) fn new(collector: &Collector) -> Self {
         let (mut roster, restores) = find_roster(collector);
+        let clusters = Clusters::find(collector, &roster);
         let records = restores.raise_terms(collector, &roster);
         let offsets = clock::estimate_offsets(collector, &records, &roster);
         for (member, offset) in roster.members.iter_mut().zip(&offsets) {
@@ -79,6 +83,7 @@ impl History {
                     place: record.location,
                 }
             })
+            .filter(|event| !event.member.is_some_and(|member| clusters.is_unrelated(member)))
             .collect();
         events.sort_by_key(|event| event.at);
         let anonymous = events.iter().filter(|event| {
@@ -113,6 +118,7 @@ impl History {
             term_stride: (!restores.all.is_empty()).then_some(restores.stride),
             membership: Membership::default(),
             cluster: roster.cluster,
+            clusters,
             members: roster.members.clone(),
             events,
         };
@@ -276,11 +282,14 @@ impl History {
 /// Identifies the members, and joins those before and after a restore into one cluster.
 fn find_roster(collector: &Collector) -> (Roster, Restores) {
     let mut roster = Roster::new(collector, Vec::new());
-    let restores = Restores::find(collector, &roster);
-    if let Some(last) = restores.all.last() {
-        let cluster = collector.clusters.get(&last.starts[0].id).copied();
+    let mut restores = Restores::find(collector, &roster);
+    if !restores.all.is_empty() {
         roster = Roster::new(collector, restores.member_ids(&roster));
-        roster.cluster = cluster.or(roster.cluster);
+        // Another cluster's restore is no part of this one's history.
+        restores.all.retain(|restore| roster.groups[0].contains(&restore.starts[0].id));
+    }
+    if let Some(last) = restores.all.last() {
+        roster.cluster = collector.clusters.get(&last.starts[0].id).copied().or(roster.cluster);
     }
     (roster, restores)
 }

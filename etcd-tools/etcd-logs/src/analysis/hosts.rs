@@ -2,20 +2,30 @@
 use super::model::Member;
 use super::restores::is_restored_start;
 use crate::collector::{Author, Collector};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The facts that can connect a group of member ids to another group.
+#[derive(PartialEq)]
 struct Cluster<'a> {
     peer_urls: BTreeSet<&'a [u8]>,
+    /// The files in which its members name themselves.
+    files: BTreeSet<u32>,
+    has_cluster_id: bool,
     is_restored: bool,
 }
 
 impl Cluster<'_> {
     /// Returns whether two clusters run on different machines, and neither came from a backup of
-    /// the other. Names such as `etcd-0` are too common to connect them.
+    /// the other. Names such as `etcd-0` are too common to connect them. If the peer URLs of one
+    /// are unknown, only a common file shows that two cluster ids were used on the same machine.
     fn is_unrelated_to(&self, other: &Self) -> bool {
-        let is_separate = |cluster: &Self| !cluster.is_restored && !cluster.peer_urls.is_empty();
-        is_separate(self) && is_separate(other) && self.peer_urls.is_disjoint(&other.peer_urls)
+        if self == other || self.is_restored || other.is_restored {
+            false
+        } else if self.peer_urls.is_empty() || other.peer_urls.is_empty() {
+            self.has_cluster_id && other.has_cluster_id && self.files.is_disjoint(&other.files)
+        } else {
+            self.peer_urls.is_disjoint(&other.peer_urls)
+        }
     }
 }
 
@@ -33,11 +43,19 @@ pub(super) fn find_hosts(
             _ => None,
         })
         .collect();
+    let mut files: BTreeMap<u64, BTreeSet<u32>> = BTreeMap::new();
+    for record in &collector.records {
+        if let Author::Id(id) = record.author {
+            files.entry(id).or_default().insert(record.location.file);
+        }
+    }
     let cluster_of = |member: &Member| {
         let ids = groups.iter().find(|ids| ids.contains(&member.id))?;
         let urls = ids.iter().filter_map(|id| collector.addresses.get(id));
         Some(Cluster {
             peer_urls: urls.map(|url| &**url).collect(),
+            files: ids.iter().filter_map(|id| files.get(id)).flatten().copied().collect(),
+            has_cluster_id: ids.iter().any(|id| collector.clusters.contains_key(id)),
             is_restored: !ids.is_disjoint(&restored),
         })
     };

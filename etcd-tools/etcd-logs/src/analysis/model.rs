@@ -103,6 +103,15 @@ pub struct Silence {
     pub line: LineLocation,
 }
 
+/// The files of one of several clusters.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ClusterFiles {
+    /// The cluster id, if the logs contain it.
+    pub id: Option<u64>,
+    /// The names of the files.
+    pub files: Vec<String>,
+}
+
 /// The history of a cluster, as far as its logs show it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Analysis {
@@ -112,6 +121,9 @@ pub struct Analysis {
     pub other_files: Vec<String>,
     /// The names of the files that could not be read properly, each with the reason.
     pub unreadable: Vec<(String, Unreadable)>,
+    /// The files of each cluster if the logs are from several, or else empty. Such an analysis has
+    /// no members, events or findings.
+    pub clusters: Vec<ClusterFiles>,
     /// The members, sorted by name.
     pub members: Vec<Member>,
     /// The time of the first event.

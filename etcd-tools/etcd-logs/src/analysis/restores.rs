@@ -162,8 +162,7 @@ fn group_starts(starts: &[Start], roster: &Roster) -> Vec<Restore> {
     let is_unrelated = |restore: &Restore, start: &Start| {
         start.lost_term.is_none()
             && !start.is_proof
-            && is_foreign(start)
-            && !is_foreign(&restore.starts[0])
+            && is_foreign(start) != is_foreign(&restore.starts[0])
     };
     // The latest start of each host so far, in time order.
     let mut latest: Vec<&Start> = Vec::new();

@@ -5,6 +5,7 @@ use crate::collector::{Author, Block, Collector, Record};
 use crate::event::EventKind;
 use crate::message::Timers;
 use bilingual::escape_controls;
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The members, with the lookups that resolve a record's author.
@@ -14,7 +15,9 @@ pub(super) struct Roster {
     pub hosts: Vec<usize>,
     /// The timer settings of each member, as far as its log contains them.
     pub timers: Vec<Timers>,
-    /// The id of the cluster that most members belong to.
+    /// The ids of each group of connected members, starting with the main cluster.
+    pub groups: Vec<BTreeSet<u64>>,
+    /// The cluster id that most members of the main cluster logged.
     pub cluster: Option<u64>,
     /// The members before and after a restore, which may have changed the cluster id.
     linked: Vec<u64>,
@@ -34,7 +37,7 @@ impl Roster {
     pub(super) fn new(collector: &Collector, linked: Vec<u64>) -> Self {
         let authors = count_lines_by_id(collector);
         let mut names = collect_names(collector);
-        let groups = group_members(collector, &authors, &linked);
+        let mut groups = group_members(collector, &authors, &linked);
         let leaders = leader_ids(collector);
         let rank = |group: &BTreeSet<u64>| {
             let with_log = group.iter().filter(|id| authors.contains_key(id));
@@ -42,11 +45,10 @@ impl Roster {
             let has_leader = group.iter().any(|id| leaders.contains(id));
             (with_log.count(), has_leader, group.len(), lines)
         };
-        let best_rank = groups.iter().map(rank).max().unwrap_or_default();
-        let main = groups.iter().position(|group| rank(group) == best_rank);
+        groups.sort_by_cached_key(|group| Reverse(rank(group)));
         let mut members = Vec::new();
         for (index, group) in groups.iter().enumerate() {
-            let foreign = Some(index) != main;
+            let foreign = index > 0;
             for id in group {
                 let has_log = authors.contains_key(id);
                 if has_log || !foreign {
@@ -61,8 +63,9 @@ impl Roster {
         let by_id = members.iter().map(|member| member.id).zip(0..).collect();
         let mut roster = Self {
             timers: vec![Timers::default(); members.len()],
-            cluster: main_cluster(collector),
+            cluster: groups.first().and_then(|main| cluster_id(collector, main)),
             hosts: find_hosts(collector, &members, &groups),
+            groups,
             members,
             linked,
             block_authors: Vec::new(),
@@ -86,7 +89,11 @@ impl Roster {
         let mut previous: Option<usize> = None;
         let mut authors = Vec::new();
         for block in blocks {
-            let author = self.block_author(block);
+            // Another cluster can have the same names, so an id from this source comes first.
+            let mut namesakes = blocks.iter().filter(|it| it.name == block.name && it.id.is_some());
+            let is_only_named = block.id.is_none() && block.name.is_some();
+            let identified = if is_only_named { namesakes.next() } else { None };
+            let author = self.block_author(identified.unwrap_or(block));
             let name = |member: usize| &self.members[member].name;
             let is_successor =
                 |it: &usize| block.id.is_none() && Some(name(*it)) == author.map(name);
@@ -183,14 +190,14 @@ fn add_members_without_id(collector: &Collector, members: &mut Vec<Member>, name
     }
 }
 
-/// Returns the id of the cluster that the most members joined. A tie goes to the first one logged.
-fn main_cluster(collector: &Collector) -> Option<u64> {
+/// Returns the id of the cluster that most of a `group` joined. A tie goes to the first one logged.
+fn cluster_id(collector: &Collector, group: &BTreeSet<u64>) -> Option<u64> {
+    let joins = || collector.cluster_joins.iter().filter(|join| group.contains(&join.member_id));
     let size = |cluster: u64| {
-        let members = collector.cluster_joins.iter().filter(|join| join.cluster == cluster);
+        let members = joins().filter(|join| join.cluster == cluster);
         members.map(|join| join.member_id).collect::<BTreeSet<_>>().len()
     };
-    let clusters = collector.cluster_joins.iter().map(|join| join.cluster);
-    clusters.rev().max_by_key(|cluster| size(*cluster))
+    joins().map(|join| join.cluster).rev().max_by_key(|cluster| size(*cluster))
 }
 
 /// Counts the records of each member id, using 1 for an id that only identifies a block. Skips id
@@ -216,7 +223,7 @@ fn count_lines_by_id(collector: &Collector) -> BTreeMap<u64, u64> {
 }
 
 /// Returns the ids of all members that were ever the leader.
-fn leader_ids(collector: &Collector) -> BTreeSet<u64> {
+pub(super) fn leader_ids(collector: &Collector) -> BTreeSet<u64> {
     let records = collector.records.iter();
     let elected = records.filter_map(|record| match (&record.kind, record.author) {
         (kind, Author::Id(id)) if kind.elected_term().is_some() => Some(id),

@@ -48,6 +48,15 @@ bilingual::templates! {
         zh: "{value} 的日志似乎不属于这个集群，因此其中的选举已被忽略。",
     };
 
+    const SEVERAL_CLUSTERS = {
+        en: "These logs are from {count} different clusters. Choose the logs of only one:",
+        zh: "这些日志来自 {count} 个不同的集群。请只选择其中一个集群的日志：",
+    };
+    const CLUSTER_FILES = {
+        en: "{files}[ (cluster ID {id})]",
+        zh: "{files}[（集群 ID {id}）]",
+    };
+
     // Findings that report only a caveat
     const DATA_HEADLINE = {
         en: "etcd reported that the members' data differ: “{value}”.",
@@ -124,6 +133,23 @@ impl Analysis {
             }
         };
         Some(template.format(language, &Args::new().text("value", value)))
+    }
+
+    /// If the logs are from several [clusters](Self::clusters), returns a line that says so, and a
+    /// line with the files of each. Otherwise returns nothing.
+    pub fn describe_clusters(&self, language: Language) -> Vec<String> {
+        if self.clusters.is_empty() {
+            return Vec::new();
+        }
+        let count = Args::new().text("count", self.clusters.len());
+        let lines = self.clusters.iter().map(|cluster| {
+            let mut args = Args::new().text("files", cluster.files.join(language.list_separator()));
+            if let Some(id) = cluster.id {
+                args = args.text("id", format!("{id:x}"));
+            }
+            CLUSTER_FILES.format(language, &args)
+        });
+        [SEVERAL_CLUSTERS.format(language, &count)].into_iter().chain(lines).collect()
     }
 
     /// Names a member of another cluster. Adds its id if this cluster uses the same name.
