@@ -129,10 +129,13 @@ let ready;
 addEventListener('message', async ({ data }) => {
   ready ??= init();
   await ready;
-  const { language, read: given, replaces, stop, acts = [] } = data;
+  const { language, read: given, replaces, isExample = false, stop, acts = [] } = data;
   logs ??= new Logs(language);
   if (given && (replaces || !logs.has_files())) [logFiles, memberFiles] = [[], []];
-  if (given) return read(given);
+  if (given) {
+    logs.set_example(isExample);
+    return read(given);
+  }
   if (stop) stopped = true;
   for (const [name, first = 0, second = 0] of acts) {
     if (name === 'values') compareMembers(first > 0);

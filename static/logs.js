@@ -101,7 +101,7 @@ export const show = (container, files) => {
     if (!busy) send({ acts: acts.splice(0) });
   };
   const read = (given) => { if (given.length > 0) send({ read: given }); };
-  const readInstead = (given) => send({ read: given, replaces: true });
+  const readInstead = (given, isExample) => send({ read: given, replaces: true, isExample });
 
   const reveal = (element) => element?.scrollIntoView({ block: 'nearest' });
   // After a press on a line that proves a finding, the lines around it are shown.
@@ -171,7 +171,7 @@ export const show = (container, files) => {
       act(button.dataset.act, Number(button.dataset.first ?? 0), -1);
     } else if (target.closest('[data-name=stop]')) worker.postMessage({ stop: true });
     else if (target.closest('[data-name=example]')) {
-      example(language.startsWith('zh')).then(readInstead, ({ message }) => {
+      example(language.startsWith('zh')).then((given) => readInstead(given, true), ({ message }) => {
         const problem = root.querySelector('.logs-start .problem');
         problem.textContent = message;
         reveal(problem);

@@ -66,21 +66,25 @@ impl Page {
         )
     }
 
-    /// Renders the heading, with the number of files and the time that they cover.
+    /// Renders the heading, with the number of log files and the time that they cover.
     fn render_title(&self) -> String {
         let zone = self.view.zone;
         let (from, until) = (self.analysis.start.0, self.analysis.end.0);
         let date_and_time = |at| format!("{} {}", zone.date(at), zone.clock(at));
         let is_one_day = zone.date(from) == zone.date(until);
         let args = Args::new()
-            .count("count", self.analysis.files.len() as u64)
+            .count("count", self.log_count as u64)
             .flag("timed", self.analysis.has_timestamps())
             .flag("lasts", date_and_time(from) != date_and_time(until))
             .text("from", date_and_time(from))
             .text("until", if is_one_day { zone.clock(until) } else { date_and_time(until) });
         format!(
             "<h1 class=\"name\">{}<small> · {}</small></h1>",
-            self.text(templates::CLUSTER),
+            self.text(if self.is_example {
+                templates::EXAMPLE_CLUSTER
+            } else {
+                templates::CLUSTER
+            }),
             self.format(templates::FILES, args)
         )
     }
@@ -103,8 +107,11 @@ impl Page {
         )
     }
 
-    /// Renders the button that adds files to those that are shown.
+    /// Renders the button that adds files to those that are shown, unless they are the example.
     pub(crate) fn render_add_files(&self) -> String {
+        if self.is_example {
+            return String::new();
+        }
         format!(
             "<label class=\"button file\" data-name=\"add-files\">{}<input type=\"file\" class=\"hidden\" multiple></label>",
             self.text(templates::ADD_FILES)

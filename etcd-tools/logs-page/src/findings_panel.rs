@@ -89,7 +89,7 @@ impl Page {
     }
 
     /// Renders a notice that lists `items`, or nothing if there are none.
-    fn render_notice(
+    pub(crate) fn render_notice(
         &self,
         template: Localized,
         items: impl IntoIterator<Item = String>,
@@ -269,6 +269,6 @@ impl Page {
     }
 }
 
-fn notice_paragraph(html: &str) -> String {
+pub(crate) fn notice_paragraph(html: &str) -> String {
     format!("<p class=\"note logs-notice\">{html}</p>")
 }

@@ -53,9 +53,14 @@ impl Logs {
         }
     }
 
-    /// Returns whether the page shows files or is reading them.
+    /// Returns whether the page shows the user's files or is reading them.
     pub fn has_files(&self) -> bool {
         self.page.has_files()
+    }
+
+    /// Says whether the files that are read next are the built-in example.
+    pub fn set_example(&mut self, is_example: bool) {
+        self.page.is_example = is_example;
     }
 
     /// Discards any earlier log files, and shows the progress bar for new ones with a total size of

@@ -37,11 +37,15 @@ pub(crate) enum Screen {
 pub struct Page {
     /// How much of the log files has been read.
     pub progress: ReadProgress,
+    /// Whether the files are the built-in example.
+    pub is_example: bool,
     /// Whether the user stopped reading, or a file could not be read to its end.
     pub(crate) is_partly_read: bool,
     pub(crate) screen: Screen,
     pub(crate) analysis: Analysis,
     pub(crate) lookup: Lookup,
+    /// The number of files that the events are from.
+    pub(crate) log_count: usize,
     /// What the lines mean, if the analysis shows no cause.
     pub(crate) notes: Vec<Note>,
     /// The role spans of each member, in chronological order.
@@ -64,10 +68,12 @@ impl Page {
             if language.starts_with("zh") { Language::Chinese } else { Language::English };
         Self {
             progress: ReadProgress::default(),
+            is_example: false,
             is_partly_read: false,
             screen: Screen::Start,
             analysis: Analysis::default(),
             lookup: Lookup::default(),
+            log_count: 0,
             notes: Vec::new(),
             spans: Vec::new(),
             log_ends: Vec::new(),
@@ -78,11 +84,11 @@ impl Page {
         }
     }
 
-    /// Returns whether the page shows or is reading files, to which new ones are added.
+    /// Returns whether the page shows or is reading the user's files, to which new ones are added.
     pub fn has_files(&self) -> bool {
         match &self.screen {
             Screen::Start => false,
-            Screen::Reading { .. } | Screen::Analysis => true,
+            Screen::Reading { .. } | Screen::Analysis => !self.is_example,
             Screen::Comparison(comparison) => comparison.has_cluster(),
         }
     }
@@ -124,6 +130,7 @@ impl Page {
         }
         self.log_ends = log_ends_by_member(&analysis);
         self.lookup = Lookup::new(&analysis);
+        self.log_count = BTreeSet::from_iter(analysis.events.iter().map(|it| it.place.file)).len();
         self.listed_events = events_to_list(&analysis, &self.lookup);
         self.screen = if self.listed_events.is_empty() { Screen::Start } else { Screen::Analysis };
         self.analysis = analysis;

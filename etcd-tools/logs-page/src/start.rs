@@ -1,4 +1,5 @@
 //! Renders the start screen, with the ways to provide files, and the progress of reading them.
+use crate::findings_panel::notice_paragraph;
 use crate::markup::escape;
 use crate::page::Page;
 use crate::templates;
@@ -44,12 +45,8 @@ const CHOICES: [Choice; 3] = [
 impl Page {
     /// Renders the start screen, including the reason why earlier files gave no analysis.
     pub(crate) fn render_start(&self) -> String {
-        let problem = if !self.analysis.unreadable.is_empty() {
-            self.render_unreadable_files()
-        } else if !self.notes.is_empty() {
-            String::new()
-        } else if self.progress.lines > 0 && self.listed_events.is_empty() {
-            self.format(templates::NO_ETCD_LINES, Args::new().count("lines", self.progress.lines))
+        let problem = if self.listed_events.is_empty() {
+            self.render_unusable_files()
         } else {
             String::new()
         };
@@ -66,6 +63,18 @@ impl Page {
             paste = self.text(templates::PASTE),
             notes = self.render_notes(),
         )
+    }
+
+    /// Names the files of an analysis that has nothing to show, unless the notes explain them.
+    fn render_unusable_files(&self) -> String {
+        if !self.analysis.clusters.is_empty() {
+            let lines = self.analysis.describe_clusters(self.view.language);
+            return lines.iter().map(|line| notice_paragraph(&escape(line))).collect();
+        }
+        let is_readable = |name: &&String| self.analysis.unreadable.iter().all(|it| it.0 != **name);
+        let files = self.analysis.files.iter().filter(is_readable);
+        let unexplained = files.filter(|_| self.notes.is_empty()).cloned();
+        self.render_unreadable_files() + &self.render_notice(templates::NO_ETCD_LINES, unexplained)
     }
 
     fn render_choice(&self, choice: &Choice) -> String {

@@ -6,6 +6,7 @@ bilingual::templates! {
     pub(crate) const EMBED_LOCALE = { en: "en", zh: "zh" };
     pub(crate) const HOME = { en: "Raftglass home", zh: "Raftglass 主页" };
     pub(crate) const CLUSTER = { en: "Your cluster", zh: "你的集群" };
+    pub(crate) const EXAMPLE_CLUSTER = { en: "Example cluster", zh: "示例集群" };
     pub(crate) const LEARN = { en: "Learn Raft", zh: "学习 Raft" };
     pub(crate) const OTHER_FILES = { en: "Other files…", zh: "其他文件…" };
     pub(crate) const LOCAL_TIME = { en: "Local time", zh: "本地时间" };
@@ -47,8 +48,8 @@ bilingual::templates! {
     pub(crate) const PASTE = { en: "Or paste log lines here", zh: "或把日志粘贴到这里" };
     pub(crate) const HOW_TO_GET_LOGS = { en: "How to collect the logs", zh: "如何收集日志" };
     pub(crate) const NO_ETCD_LINES = {
-        en: "No etcd log entries found in {lines} {lines|line|lines}. Choose etcd’s own logs, written at the info level.",
-        zh: "在 {lines} 行中没有找到 etcd 的日志。请选择 etcd 自身的 info 级别日志。",
+        en: "No etcd log entries found in {list}. Choose etcd’s own logs, written at the info level.",
+        zh: "{list} 中没有找到 etcd 的日志。请选择 etcd 自身的 info 级别日志。",
     };
     pub(crate) const READING = {
         en: "Reading: {done} of {total} MB",

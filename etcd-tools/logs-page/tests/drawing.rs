@@ -131,14 +131,39 @@ fn adds_names_to_member_ids_and_lists_missing_logs() {
 }
 
 #[test]
-fn reports_files_without_lines_of_etcd() {
-    let mut reader = Reader::default();
-    reader.open("notes.txt", None);
-    reader.push(b"milk\nbread\n");
-    reader.close();
-    let mut page = Page::new("zh-CN", |_| 0);
-    page.show_analysis(reader.analysis(), reader.progress());
-    assert!(page.draw().contains("2 行中没有找到 etcd 的日志"));
+fn names_each_file_without_lines_of_etcd_and_does_not_count_it() {
+    let logs = user_files::list(Path::new(RECORDINGS).join("paused")).expect("it exists");
+    for (logs, title) in [(&logs[..0], None), (&logs[..], Some("· 3 files"))] {
+        for content in ["", "milk\nbread\n"] {
+            let mut reader = read(logs);
+            reader.open("<notes>.txt", None);
+            reader.push(content.as_bytes());
+            reader.close();
+            let html = page_of(&reader).draw();
+            assert!(html.contains("No etcd log entries found in &lt;notes&gt;.txt"), "{html}");
+            assert!(title.is_none_or(|title| html.contains(title)), "{html}");
+        }
+    }
+}
+
+#[test]
+fn the_example_is_not_the_users_cluster_and_takes_no_more_files() {
+    let mut page = page(&Path::new(RECORDINGS).join("paused"));
+    assert!(page.has_files() && page.draw().contains("Your cluster"));
+    page.is_example = true;
+    let html = page.draw();
+    assert!(!page.has_files() && html.contains("Example cluster"), "{html}");
+    assert!(!html.contains("Your cluster") && !html.contains("add-files"), "{html}");
+}
+
+#[test]
+fn the_logs_of_two_clusters_get_a_choice_instead_of_findings() {
+    let list = |name| user_files::list(Path::new(RECORDINGS).join(name)).expect("it exists");
+    let html = page_of(&read(&[list("paused"), list("slow-disk")].concat())).draw();
+    for expected in ["2 different clusters", "paused/m1.log.gz", "slow-disk/m1.log.gz"] {
+        assert!(html.contains(expected), "{expected}: {html}");
+    }
+    assert!(!html.contains("logs-finding") && !html.contains("No etcd log"), "{html}");
 }
 
 /// Reads two files that each hold half of a compressed log, and returns the markup.

@@ -76,6 +76,17 @@ async fn logs_are_added_to_the_earlier_ones_until_other_files_are_asked_for() ->
 }
 
 #[tokio::test]
+async fn dropped_files_replace_the_example() -> Result {
+    let app = App::open_page(Size::DESKTOP, "logs.html?locale=en").await?;
+    let page = &app.page;
+    app.click("example").await?;
+    page.wait_for_text(".header", "Example cluster · 3 files").await?;
+    page.js(DROP_LOGS).await?;
+    page.wait_for_text(".header", "Your cluster · 2 files").await?;
+    app.finish().await
+}
+
+#[tokio::test]
 async fn data_directories_are_added_to_the_earlier_ones() -> Result {
     let app = App::open_page(Size::DESKTOP, "logs.html?locale=en").await?;
     let wal = |name| format!("wal/faults/split/{name}/member/wal/{0:016x}-{0:016x}.wal", 0);
