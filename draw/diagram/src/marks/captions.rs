@@ -7,6 +7,7 @@ use super::canvas::Canvas;
 use super::cell::shows_command;
 use super::mark::{Group, Role, Text, ink, ink_of};
 use super::placed::Placed;
+use super::side;
 use super::strip::row_above_cells;
 use super::symbol::Symbol;
 use crate::content::caption::{Anchor, Caption};
@@ -140,13 +141,16 @@ fn add_ready(canvas: &mut Canvas, placed: Placed, text: Option<Text>) {
     }
 }
 
-/// Writes a card's Ready line or state machine wherever the lane has room, if the arrangement has
-/// no row or side panel for it.
+/// Puts a card's Ready line, election timer or state machine wherever the lane has room, if the
+/// arrangement has no row or side panel for it.
 fn draw_displaced(canvas: &mut Canvas, placed: Placed) {
     let (picture, lane) = (placed.picture, placed.lane);
     let range = (placed.layout.words.log_x, placed.layout.side_x());
     if lane.speaks && placed.rows.ready.is_none() {
         add_ready(canvas, placed, anywhere(canvas, placed, &lane.ready, Font::PLAIN, range));
+    }
+    if let (0, Some(Panel::Timers(timers))) = (placed.layout.sides, picture.side.first()) {
+        side::draw_timer_in_lane(canvas, placed, timers);
     }
     let displaced = picture.side.iter().skip(picture.panels_in(placed.layout.sides).len());
     for panel in displaced {

@@ -3,6 +3,7 @@
 use super::backoff::with_check_mark;
 use super::canvas::Canvas;
 use super::mark::{Group, Role, Text, ink, ink_of};
+use super::placed::Placed;
 use crate::content::counts::{CountColumn, Voter};
 use crate::content::picture::Picture;
 use crate::content::side::{Machine, Panel, TimerBar, TimerColumn};
@@ -188,21 +189,7 @@ impl Column<'_> {
     fn draw_timers(self, canvas: &mut Canvas, column: &TimerColumn) {
         for timer in &column.timers {
             if let Some(at) = self.place(timer.node) {
-                let width = (SHAPE_WIDTH as u64 * timer.timeout_ms / column.longest_ms) as i32;
-                let area = Rect::new(at.x - SHAPE_WIDTH / 2, at.y - 10, width, 8);
-                let group =
-                    with_timer_bar(Group::new(Role::Timer, self.id(timer.node)), timer, area);
-                let font = if timer.has_expired { Font::BOLD } else { Font::PLAIN };
-                let text = Text::start(
-                    format!("{} ms", timer.timeout_ms),
-                    font,
-                    Point::new(area.x, at.y + 7),
-                );
-                canvas.add(match timer.has_expired {
-                    _ if text.area.width > SHAPE_WIDTH => group,
-                    true => group.lit_text(text),
-                    false => group.text(ink::SOFT, text),
-                });
+                canvas.add(timer_group(self.id(timer.node), timer, column, at));
             }
         }
     }
@@ -262,6 +249,32 @@ fn with_voter(group: Group, voter: &Voter, at: Point) -> Group {
                 )
             })
         }
+    }
+}
+
+/// Draws a node's timer at the end of its lane, for a picture that has no room for their column.
+/// The bars of all lanes start at the same x, so that they can be compared.
+pub(super) fn draw_timer_in_lane(canvas: &mut Canvas, placed: Placed, column: &TimerColumn) {
+    let Some(timer) = column.timers.iter().find(|it| it.node == placed.lane.node) else { return };
+    let x = placed.layout.side_x() - SIDE_WIDTH / 2;
+    let places = (PART_REACH..placed.rows.height).map(|y| Point::new(x, y));
+    let free = places.filter(|at| canvas.is_free(Rect::around(*at, SHAPE_WIDTH / 2, PART_REACH)));
+    if let Some(at) = free.min_by_key(|at| (at.y - placed.cells_y()).abs()) {
+        canvas.add(timer_group(0, timer, column, at));
+    }
+}
+
+/// Returns a timer's bar above its timeout, around `at`.
+fn timer_group(id: u64, timer: &TimerBar, column: &TimerColumn, at: Point) -> Group {
+    let width = (SHAPE_WIDTH as u64 * timer.timeout_ms / column.longest_ms) as i32;
+    let area = Rect::new(at.x - SHAPE_WIDTH / 2, at.y - 10, width, 8);
+    let group = with_timer_bar(Group::new(Role::Timer, id), timer, area);
+    let font = if timer.has_expired { Font::BOLD } else { Font::PLAIN };
+    let text = Text::start(format!("{} ms", timer.timeout_ms), font, Point::new(area.x, at.y + 7));
+    match timer.has_expired {
+        _ if text.area.width > SHAPE_WIDTH => group,
+        true => group.lit_text(text),
+        false => group.text(ink::SOFT, text),
     }
 }
 

@@ -32,6 +32,9 @@ const FIELDS: [(Option<&str>, &str, bool); 7] = [
     (None, "Inflights", true),
 ];
 
+/// The widths of the pane on phones of 320 and 360 px, which are narrower than `Screen::Phone`.
+const NARROW_PANES: [f64; 2] = [308.0, 348.0];
+
 /// The known shortcomings of cards, one per line.
 const EXCEPTIONS: &str = include_str!("card_exceptions.txt");
 
@@ -170,6 +173,28 @@ fn dropped_fields(prose: &Prose, vm: &DiagramVm) -> Vec<String> {
     dropped.map(|name| format!("{name} in its label")).collect()
 }
 
+/// Returns the timers, if the card names them and the diagram has fewer than in a wide window.
+fn missing_timers(store: &Store, prose: &Prose, vm: &DiagramVm) -> Option<String> {
+    let names = ["timer", "timeout", "times out", "定时器", "超时"];
+    let count = |vm: &DiagramVm| vm.all(Role::Timer).count();
+    let has_goal = store.study.lesson.as_ref().unwrap().is_on_goal_card();
+    let is_named = !has_goal && names.iter().any(|it| prose.text.contains(it));
+    let is_missing = is_named && count(vm) < count(&log_diagram(store, pane(store, Screen::App)));
+    is_missing.then(|| "the timers".to_owned())
+}
+
+/// Returns everything that the card names but the diagram lacks.
+fn missing(store: &Store, prose: &Prose, vm: &DiagramVm) -> Vec<String> {
+    let mut missing = missing_entries(store, prose, vm);
+    // A summary card mentions fields from the whole lesson, so its diagram need not show them.
+    if store.study.lesson.as_ref().unwrap().anchor().name != LEAVES_OUT {
+        missing.extend(missing_fields(store, prose, vm));
+    }
+    missing.extend(dropped_fields(prose, vm));
+    missing.extend(missing_timers(store, prose, vm));
+    missing.iter().map(|name| format!("lacks {name}")).collect()
+}
+
 /// Returns whether a scrolling pane opens at a node that the card names. True if it names none.
 fn reveals_named(store: &Store, prose: &Prose, vm: &DiagramVm) -> bool {
     let follower = store.study.lesson.as_ref().unwrap().anchor().look.and_then(|it| it.follower);
@@ -194,14 +219,7 @@ fn fills_height(vm: &DiagramVm, pane: Size) -> bool {
 /// Returns the card's shortcomings, such as a named entry that the diagram lacks, a scale that is
 /// too small, or scrolling.
 fn shortcomings(store: &Store, prose: &Prose, screen: Screen, vm: &DiagramVm) -> Vec<String> {
-    let lesson = store.study.lesson.as_ref().unwrap();
-    let mut missing = missing_entries(store, prose, vm);
-    // A summary card mentions fields from the whole lesson, so its diagram need not show them.
-    if lesson.anchor().name != LEAVES_OUT {
-        missing.extend(missing_fields(store, prose, vm));
-    }
-    missing.extend(dropped_fields(prose, vm));
-    let mut faults = Vec::from_iter(missing.iter().map(|name| format!("lacks {name}")));
+    let mut faults = missing(store, prose, vm);
     let full_lanes = vm.lanes.iter().filter(|lane| !lane.head.is_thin).count();
     let least = if full_lanes > 5 { Scale(117) } else { Scale(150) };
     if screen == Screen::Presentation && vm.scale < least {
@@ -260,9 +278,22 @@ impl Findings {
         let lesson = store.study.lesson.as_ref().unwrap();
         if lesson.question().is_some() {
             self.add_long_text(store, &format!("{name} Question"), LEAST_QUESTION_PANE, prose);
+            if let Some(prose) = prose {
+                self.add_narrow_question(store, name, prose);
+            }
         } else if !lesson.is_on_goal_card() {
             let pane = least_card_pane(store.screen().depth() == Depth::Etcd);
             self.add_long_text(store, &format!("{name} Text"), pane, prose);
+        }
+    }
+
+    /// Checks that even the narrowest phones draw what a question names.
+    fn add_narrow_question(&mut self, store: &Store, name: &str, prose: &Prose) {
+        for width in NARROW_PANES {
+            let vm = log_diagram(store, Size::new(width, pane(store, Screen::Phone).height));
+            let located = |fault: String| format!("{name} {width}px {fault}");
+            self.add_faults(store, &vm, located);
+            self.shortcomings.extend(missing(store, prose, &vm).into_iter().map(located));
         }
     }
 
@@ -282,6 +313,8 @@ impl Findings {
         if let Some(prose) = prose {
             let dropped = dropped_fields(prose, &vm);
             self.shortcomings.extend(dropped.iter().map(|it| located(format!("lacks {it}"))));
+            let timers = missing_timers(store, prose, &vm);
+            self.shortcomings.extend(timers.map(|it| located(format!("lacks {it}"))));
             if !reveals_named(store, prose, &vm) {
                 self.shortcomings.insert(located("hides its lane".to_owned()));
             }
