@@ -30,8 +30,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
         let position = resolve_position(file, &mut run.timeline, "--at", at)?;
         run.timeline.seek(position);
     }
-    let name = file.file_stem().unwrap_or_default().to_string_lossy();
-    let picture = poster::draw(&run.timeline, &name, Depth::Paper, &[]);
+    let picture = poster::draw(&run.timeline, Depth::Paper, &[]);
     out_file::write_output(options.out.as_deref(), &picture)?;
     Ok(Outcome::Passed)
 }

@@ -21,9 +21,9 @@ const CLASS: &str = "raftglass-poster";
 const PANE: PaneSize = PaneSize::new(688.0, 4_000.0);
 
 /// Draws the current step of `run` for both light and dark themes, without the layers that `hidden`
-/// names as `look hide=` does. `title` is for screen readers. The words are English, or Chinese if
-/// the URL of the SVG ends with `#zh`.
-pub fn draw(run: &Timeline, title: &str, view: Depth, hidden: &[&str]) -> String {
+/// names as `look hide=` does. The words are English, or Chinese if the URL of the SVG ends with
+/// `#zh`. The title describes the drawn logs for screen readers.
+pub fn draw(run: &Timeline, view: Depth, hidden: &[&str]) -> String {
     let hidden = Layers::from_iter(hidden.iter().filter_map(|word| Layer::from_word(word)));
     let [english, chinese] =
         [Locale::EN, Locale::ZH].map(|it| Still::of_lanes(&logs(run, it, view, hidden)));
@@ -34,12 +34,12 @@ pub fn draw(run: &Timeline, title: &str, view: Depth, hidden: &[&str]) -> String
     let common = writer.picture(&part(&english, &chinese, true));
     let only_english = writer.picture(&part(&english, &chinese, false));
     let only_chinese = writer.picture(&part(&chinese, &english, false));
-    let (name, dark) = (xml_text(title), writer.dark_rules(&format!(".{CLASS}")));
+    let (title, dark) = (xml_text(&english.description), writer.dark_rules(&format!(".{CLASS}")));
     // The ID of the root element is `zh`, so the fragment `#zh` makes it the target. Renderers that
     // ignore media queries and `:target` use the light theme and English.
     format!(
-        r#"<svg xmlns="http://www.w3.org/2000/svg" id="zh" class="{CLASS}" viewBox="0 0 {width} {height}" width="{width}" height="{height}" role="img" aria-label="{name}">
-<title>{name}</title>
+        r#"<svg xmlns="http://www.w3.org/2000/svg" id="zh" class="{CLASS}" viewBox="0 0 {width} {height}" width="{width}" height="{height}" role="img">
+<title>{title}</title>
 <style>.{CLASS}:target .en{{display:none}}.{CLASS}:target .zh{{display:inline}}{dark}</style>
 {background}{common}
 <g class="en">{only_english}</g>

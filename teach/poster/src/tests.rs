@@ -6,7 +6,7 @@ const ELECTED: &str = "cluster nodes=3 seed=1 clock=off\ncampaign 1\nstabilize\n
 
 fn poster_with(script: &str, view: Depth, hidden: &[&str]) -> String {
     let run = script::play(script, &OpenOptions::default()).expect("the script should run");
-    draw(&run.timeline, "", view, hidden)
+    draw(&run.timeline, view, hidden)
 }
 
 fn poster(script: &str) -> String {
@@ -83,9 +83,16 @@ fn hidden_layers_are_left_out() {
 
 #[test]
 fn texts_of_a_script_are_escaped() {
-    let script = format!("{ELECTED}propose 1 a<&\"\nstabilize");
-    let run = script::play(&script, &OpenOptions::default()).expect("the script should run");
-    let poster = draw(&run.timeline, "<&>\u{1b}", Depth::Paper, &[]);
-    assert!(poster.contains("<title>&lt;&amp;&gt;␛</title>"));
+    let poster = poster(&format!("{ELECTED}propose 1 a<&\"\nstabilize"));
     assert!(has_text(&poster, "a&lt;&amp;&quot;"), "{poster}");
+}
+
+#[test]
+fn a_poster_has_no_value_that_it_does_not_draw() {
+    let writes = "propose 1 k=gone\nstabilize\npropose 1 k=shown\nstabilize\nsnapshot 1\n\
+                  snapshot 2\nsnapshot 3\nmark here\n# It is later.\npropose 1 k=later\nstabilize";
+    let mut run = script::play(&format!("{ELECTED}{writes}"), &OpenOptions::default()).unwrap();
+    run.timeline.seek(run.timeline.named("here").unwrap());
+    let poster = draw(&run.timeline, Depth::Paper, &[]);
+    assert_eq!(["shown", "gone", "later"].map(|it| poster.contains(it)), [true, false, false]);
 }

@@ -81,7 +81,7 @@ fn scenario_poster(id: &str) -> Result<String, String> {
     let source = library::source(id).unwrap_or_default();
     let run = script::play(source, &library::default_options(id)).map_err(join_errors(id))?;
     let view = if id == START_PAGE { Depth::Etcd } else { Depth::Paper };
-    Ok(poster::draw(&run.timeline, id, view, &[]))
+    Ok(poster::draw(&run.timeline, view, &[]))
 }
 
 /// Draws the first card of a lesson or challenge, without the layers that this card hides.
@@ -93,7 +93,7 @@ fn lesson_poster(name: &str, source: &str, text: &str) -> Result<String, String>
     let cues = script::diagram_cues(source, &run).into_iter();
     let hidden = cues.filter(|cue| cue.line < first.line).flat_map(|cue| cue.hidden);
     let view = first_view(source, text, &run, &cards);
-    Ok(poster::draw(&run.timeline, name, view, &Vec::from_iter(hidden)))
+    Ok(poster::draw(&run.timeline, view, &Vec::from_iter(hidden)))
 }
 
 /// Returns the view of the first card, by the rules in `docs/lessons.md`.
