@@ -1,9 +1,15 @@
 //! Reads and writes the parameters of a URL.
 
+use std::borrow::Cow;
+
 /// Returns the decoded value of the first parameter with this name. `query` has no leading `?`.
 pub fn parameter(query: &str, name: &str) -> Option<String> {
-    let mut pairs = form_urlencoded::parse(query.as_bytes());
-    pairs.find_map(|(key, value)| (key == name).then(|| value.into_owned()))
+    parameters(query).find_map(|(key, value)| (key == name).then(|| value.into_owned()))
+}
+
+/// Iterates over the decoded name and value of each parameter. `query` has no leading `?`.
+pub fn parameters(query: &str) -> impl Iterator<Item = (Cow<'_, str>, Cow<'_, str>)> {
+    form_urlencoded::parse(query.as_bytes())
 }
 
 /// Decodes the percent escapes in `text`. A broken escape stays as it is.

@@ -138,10 +138,10 @@ fn titled_element(
 ) -> String {
     let (_, fragment) = split_url(relative_url);
     let mut attributes = String::new();
+    let options = activity::url::parameters(query.trim_start_matches('?'));
     // `present` is not an attribute of the element.
-    for pair in query.trim_start_matches('?').split('&').filter(|pair| *pair != "present") {
-        let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
-        let _ = write!(attributes, " {name}=\"{}\"", html::escape(&activity::url::decode(value)));
+    for (name, value) in options.filter(|(name, _)| name != "present") {
+        let _ = write!(attributes, " {name}=\"{}\"", html::escape(&value));
     }
     if !fragment.is_empty() {
         let _ = write!(attributes, " link=\"{}\"", html::escape(fragment));
