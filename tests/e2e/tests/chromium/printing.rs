@@ -24,6 +24,15 @@ pub(crate) async fn save_pdf(page: &Page, name: &str, options: Value) -> Result<
     Ok(path)
 }
 
+/// Returns the texts of the printed diagrams that reach beyond their frame.
+async fn clipped_texts(page: &Page) -> Result<Vec<String>> {
+    let clipped = "return [...document.querySelectorAll('.handout-page__logs text')].filter((text) => {
+        const [own, frame] = [text, text.closest('.handout-page__logs')].map((it) => it.getBoundingClientRect());
+        return Math.max(frame.left - own.left, own.right - frame.right, frame.top - own.top, own.bottom - frame.bottom) > 1;
+    }).map((text) => text.textContent)";
+    page.read(clipped).await
+}
+
 /// Prints the open lecture as the dialog's *Save as PDF* would, and returns the file.
 async fn print(app: &App, name: &str, options: Value) -> Result<PathBuf> {
     app.page
@@ -115,7 +124,30 @@ async fn every_slide_has_its_whole_text_on_a4_without_the_page_rule() -> Result 
 }
 
 #[tokio::test]
-async fn both_exports_name_the_slide_whose_text_is_cut() -> Result {
+async fn a_network_slide_is_printed_whole_with_or_without_a_text() -> Result {
+    let app = App::open_page(Size::DESKTOP, "?locale=en&nodes=5&diagram=network").await?;
+    let print_whole = async || -> Result {
+        app.click("fold-export").await?;
+        app.page.js("window.print = () => { window.isPrinting = true; }").await?;
+        app.click("print-lecture").await?;
+        app.page.until("window.isPrinting").await?;
+        assert!(app.page.count(".handout-page__logs > .ring").await? > 0);
+        assert_eq!(clipped_texts(&app.page).await?, [""; 0]);
+        Ok(())
+    };
+    app.keys("u").await?;
+    for name in ["add-to-lecture", "offer", "lecture-share"] {
+        app.click(name).await?;
+    }
+    print_whole().await?;
+    app.visit("?locale=en&path=02:candidate..heartbeats").await?;
+    app.keys("u").await?;
+    print_whole().await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn a_text_that_is_too_long_for_its_page_continues_on_the_next() -> Result {
     let app = App::open_page(Size::DESKTOP, "?locale=en&path=01:start,02:start&slide=2").await?;
     app.keys("#").await?;
     app.click_css("[data-slide='2'] [data-name=slide-edit]").await?;
