@@ -12,8 +12,8 @@ use yew::prelude::*;
 
 pub(super) enum Msg {
     Advance,
-    /// The pages are rendered and fitted. The text of those with these numbers is cut.
-    Ready(Vec<usize>),
+    /// The pages are rendered and fitted.
+    Ready,
 }
 
 #[derive(Default)]
@@ -37,12 +37,7 @@ impl Component for Handout {
     fn update(&mut self, ctx: &Context<Self>, message: Msg) -> bool {
         match message {
             Msg::Advance => return self.advance(ctx),
-            Msg::Ready(cut_pages) => {
-                for number in cut_pages {
-                    ctx.props().report_cut(number);
-                }
-                self.open_dialog(ctx.props().clone());
-            }
+            Msg::Ready => self.open_dialog(ctx.props().clone()),
         }
         false
     }
@@ -57,7 +52,10 @@ impl Component for Handout {
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         if let Some(root) = self.root.cast() {
-            ctx.link().send_future(async move { Msg::Ready(print::fit_pages(&root).await) });
+            ctx.link().send_future(async move {
+                print::fit_pages(&root).await;
+                Msg::Ready
+            });
         }
     }
 }

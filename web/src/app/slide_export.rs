@@ -62,10 +62,6 @@ impl Job {
     pub(super) fn report(&self, status: Status) {
         self.dispatch.emit(View::Slides(SlidesAction::Report(status)).into());
     }
-
-    pub(super) fn report_cut(&self, number: usize) {
-        self.dispatch.emit(View::Slides(SlidesAction::ReportCut(number)).into());
-    }
 }
 
 pub(super) enum Msg {
@@ -149,12 +145,7 @@ impl SlideExport {
         ctx.props().report(progress);
         match next {
             None => {}
-            Some(Advance::Picture(slide)) => {
-                if slide.is_cut {
-                    ctx.props().report_cut(slide.number);
-                }
-                self.slide = Some(slide);
-            }
+            Some(Advance::Picture(slide)) => self.slide = Some(slide),
             Some(Advance::Finished(status)) if self.image.is_some() => {
                 let output = ctx.props().slides.borrow().output;
                 ctx.props().report(self.download_image(output).map_or(Status::Failed, |()| status));

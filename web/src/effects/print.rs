@@ -7,26 +7,26 @@ use web_sys::{Element, HtmlElement};
 
 /// The font sizes of a page in CSS pixels, in the order in which they are tried.
 const FONT_SIZES: [u32; 10] = [26, 24, 22, 20, 18, 17, 15, 13, 11, 9];
+/// The font size of a text that continues on further pages.
+const LONG_TEXT_SIZE: &str = "15px";
 /// The size of the logs as a percentage of their size on a slide, which has no margins or footer.
 const LOGS_PERCENT: i32 = 90;
 
-/// Fits the text and the logs of each page, and returns the numbers of the pages whose text is cut.
-/// The logs have one scale on all pages, unless they would scroll on a slide.
-pub(crate) async fn fit_pages(root: &Element) -> Vec<usize> {
+/// Fits the text and the logs of each page. A text that is too long continues on further pages. The
+/// logs have one scale on all pages, unless they would scroll on a slide.
+pub(crate) async fn fit_pages(root: &Element) {
     // The browser requests a font only once it has laid out a text in it.
     root.scroll_height();
     wait_for_fonts().await;
-    let mut cut_pages = Vec::new();
-    for (number, page) in (1..).zip(find_all(root, ".handout-page")) {
+    for page in find_all(root, ".handout-page") {
         if !fit_text(&page) {
-            let _ = page.set_attribute("data-cut", "");
-            cut_pages.push(number);
+            let _ = page.set_attribute("data-continues", "");
+            set_style(&page, "font-size", LONG_TEXT_SIZE);
         }
         for frame in find_all(&page, ".handout-page__logs") {
             scale_logs(&frame);
         }
     }
-    cut_pages
 }
 
 /// Gives a page the largest font with which its text fits, and returns whether there is one.

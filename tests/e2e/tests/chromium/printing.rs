@@ -47,7 +47,7 @@ async fn print(app: &App, name: &str, options: Value) -> Result<PathBuf> {
         [...page.querySelectorAll('.logs__lanes > :last-child text, .handout-page__text :is(h2, p), footer b')]
             .map((it) => it.textContent))";
     let texts: Vec<Vec<String>> = app.page.read(read_texts).await?;
-    assert_eq!(app.page.count(".handout-page[data-cut]").await?, 0);
+    assert_eq!(app.page.count(".handout-page[data-continues]").await?, 0);
     let path = save_pdf(&app.page, &format!("lecture-{name}"), options).await?;
     app.page.wait_for_element("[data-name=handout]").await?;
     app.page.js("document.body.dispatchEvent(new KeyboardEvent('keydown'))").await?;
@@ -158,13 +158,11 @@ async fn a_text_that_is_too_long_for_its_page_continues_on_the_next() -> Result 
     app.click("slide-done").await?;
     app.click("lecture-share").await?;
     app.click("fold-export").await?;
-    app.click("slides-start").await?;
-    app.page.wait_for_text("[data-name=slides-status]", "slide 2 ").await?;
-
-    app.page.js("window.print = () => window.dispatchEvent(new Event('afterprint'))").await?;
+    app.page.js("window.print = () => { window.isPrinting = true; }").await?;
     app.click("print-lecture").await?;
-    app.page.wait_for_text("[data-name=print-status]", "slide 2 ").await?;
-    assert_eq!(app.page.count(".handout-page[data-cut]").await?, 1);
+    app.page.until("window.isPrinting").await?;
+    let pdf = save_pdf(&app.page, "long-text", json!({ "preferCSSPageSize": true })).await?;
+    assert_eq!(poppler("pdftotext", &[&pdf, "-".as_ref()]).matches("Point").count(), 100);
     let hidden_width = "const code = document.querySelector('.handout-page pre');
         return code.scrollWidth - code.clientWidth";
     assert_eq!(app.page.js(hidden_width).await?, 0, "a long line of code wraps");

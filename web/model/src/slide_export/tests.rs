@@ -18,7 +18,7 @@ use crate::view_model::lecture::form::LONG_TEXT;
 use crate::view_model::narration;
 use crate::view_model::page::main_pane::MainPaneVm;
 use crate::view_model::share::handout::PageContent;
-use crate::view_model::share::slides::{LineStyle, form};
+use crate::view_model::share::slides::LineStyle;
 use activity::lecture::Slide;
 use diagram::Role;
 
@@ -234,41 +234,25 @@ fn with_second_text(text: String) -> Store {
 }
 
 #[test]
-fn a_picture_has_all_of_the_longest_text_that_gets_no_warning() {
+fn the_longest_text_that_gets_no_warning_fits_into_16_by_9() {
     for sentence in ["The leader appends a value to its log. ", "领导者把值追加到自己的日志。"]
     {
         let text = String::from_iter(sentence.chars().cycle().take(LONG_TEXT - 1)) + "$";
         let (pictures, _) = export(&with_second_text(text));
         let last = pictures[1].caption_lines.last().expect("there are lines");
-        assert!(last.text.ends_with('$') && !pictures[1].is_cut, "{last:?}");
+        assert!(last.text.ends_with('$') && pictures[1].height == 720, "{last:?}");
     }
 }
 
 #[test]
-fn a_picture_reports_a_short_text_that_has_too_many_lines() {
-    let (pictures, _) = export(&with_second_text("- a\n".repeat(100)));
-    let cut = pictures.iter().filter(|it| it.is_cut).map(|it| it.number);
-    assert_eq!(Vec::from_iter(cut), [2]);
-}
-
-#[test]
-fn only_a_finished_export_names_its_cut_slides() {
-    let done = Status::Done { count: 9, next_step: None };
-    let mut store = in_lecture("01:start,02:start", Locale::EN);
-    store.view.has_packager = true;
-    for (cut, end, is_named) in [
-        (&[2, 2, 7][..], done, true),
-        (&[], done, false),
-        (&[2, 7], Status::Cancelled, false),
-        (&[2, 7], Status::Failed, false),
-    ] {
-        store.reduce(View::Slides(SlidesAction::Start));
-        for number in cut {
-            store.reduce(View::Slides(SlidesAction::ReportCut(*number)));
-        }
-        store.reduce(View::Slides(SlidesAction::Report(end)));
-        let status = form(&store).expect("the page can make archives").status;
-        assert_eq!(status.contains("slides 2, 7 "), is_named, "{status}");
+fn a_picture_grows_until_it_has_all_of_a_longer_text() {
+    for (text, words) in [("- word\n", 100), ("A word. ", 1_000), ("日志word", 1_000)] {
+        let (pictures, _) = export(&with_second_text(text.repeat(words)));
+        let (lines, height) = (&pictures[1].caption_lines, pictures[1].height);
+        let drawn = String::from_iter(lines.iter().map(|it| it.text.as_str()));
+        assert_eq!(drawn.matches("word").count(), words, "{text}");
+        assert!(lines.iter().all(|it| it.baseline + it.font / 2 < height), "{text}: {height}");
+        assert_eq!(pictures[0].height, 720);
     }
 }
 

@@ -27,15 +27,16 @@ pub(crate) fn slide(root: &Element, vm: &SlideVm) -> Option<SvgImage> {
     }
     for diagram in find_all(root, ".timeline__diagram") {
         let frame = Frame::of(&diagram).at(SIDE_MARGIN, vm.logs_size.height);
-        content.push_str(&rule(Point::new(0, vm.logs_size.height as i32), line_color));
+        content.push_str(&rule(Point::new(0, vm.logs_size.height as i32), vm.height, line_color));
         content.push_str(&copy(&diagram, frame)?);
     }
     for drawing in find_all(root, ".slide-drawing svg") {
         let left = f64::from(vm.caption_corner.x) + SIDE_MARGIN;
-        let (top, width) = (SLIDE.height - DRAWING_HEIGHT, SLIDE.width - SIDE_MARGIN - left);
+        let top = f64::from(vm.height) - DRAWING_HEIGHT;
+        let width = SLIDE.width - SIDE_MARGIN - left;
         content.push_str(&copy(&drawing, Frame { left, top, width, height: DRAWING_HEIGHT })?);
     }
-    content.push_str(&rule(vm.caption_corner, line_color));
+    content.push_str(&rule(vm.caption_corner, vm.height, line_color));
     let (ink, mono) = (theme.colour("--ink")?, format!("'{}',monospace", fonts::MONO));
     for line in &vm.caption_lines {
         let font = if line.style == LineStyle::Code { &mono } else { FONT_FAMILY };
@@ -53,7 +54,7 @@ pub(crate) fn slide(root: &Element, vm: &SlideVm) -> Option<SvgImage> {
             String::from_iter(line.spans.iter().map(|(style, text)| span(*style, text, &mono))),
         );
     }
-    Some(SvgImage::new(&mut writer, SLIDE.width as i32, SLIDE.height as i32, &content))
+    Some(SvgImage::new(&mut writer, SLIDE.width as i32, vm.height, &content))
 }
 
 fn span(style: SpanStyle, text: &str, mono: &str) -> String {
@@ -85,9 +86,8 @@ fn diagrams(writer: &mut Writer, stills: &[Still], size: Size) -> String {
     )
 }
 
-/// Draws a line across the picture, from a point on its left or its top edge.
-fn rule(Point { x, y }: Point, color: &str) -> String {
-    let (direction, end) = if x == 0 { ('H', SLIDE.width) } else { ('V', SLIDE.height) };
-    let end = Tenths(end);
+/// Draws a line across a picture of this height, from a point on its left or its top edge.
+fn rule(Point { x, y }: Point, height: i32, color: &str) -> String {
+    let (direction, end) = if x == 0 { ('H', SLIDE.width as i32) } else { ('V', height) };
     format!("<path d=\"M{x} {y}{direction}{end}\" fill=\"none\" stroke=\"{color}\"/>\n")
 }

@@ -212,16 +212,8 @@ impl Store {
                 self.view.slides.status = status;
                 let is_unseen =
                     !self.view.slides.is_running() && self.view.panel != Some(Panel::Share);
-                if is_unseen {
-                    for (key, args) in self.screen().slides_messages() {
-                        self.view.notices.inform(key, args);
-                    }
-                }
-            }
-            SlidesAction::ReportCut(number) => {
-                // A question and its answer are two pictures of one slide.
-                if !self.view.slides.cut_slides.contains(&number) {
-                    self.view.slides.cut_slides.push(number);
+                if is_unseen && let Some((key, args)) = self.screen().slides_message() {
+                    self.view.notices.inform(key, args);
                 }
             }
             SlidesAction::Start | SlidesAction::Print | SlidesAction::Report(_) => {}
@@ -230,7 +222,6 @@ impl Store {
 
     fn start_export(&mut self, output: Output) {
         self.view.slides.output = output;
-        self.view.slides.cut_slides.clear();
         let is_valid =
             self.current_slide().is_some() || self.screen().chosen_slide_part().is_some();
         self.view.slides.status =

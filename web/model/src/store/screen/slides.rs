@@ -24,8 +24,6 @@ pub enum SlidesAction {
     Print,
     /// Reports progress or ends the export. It is ignored unless an export is running.
     Report(Status),
-    /// Reports the number of a slide whose text does not fit, even in the smallest font.
-    ReportCut(usize),
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -85,8 +83,6 @@ pub struct SlidesState {
     /// What the export with this status makes.
     pub output: Output,
     pub status: Status,
-    /// The numbers of the slides whose text the export has truncated, in ascending order.
-    pub cut_slides: Vec<usize>,
 }
 
 impl SlidesState {
@@ -100,26 +96,8 @@ impl SlidesState {
 }
 
 impl Screen<'_> {
-    /// Returns the texts that describe the export, with their arguments.
-    pub(crate) fn slides_messages(&self) -> impl Iterator<Item = (Key, Args)> + use<> {
-        self.status_message().into_iter().chain(self.cut_message())
-    }
-
-    /// Returns the message that lists the slides whose text was truncated, unless the export is
-    /// still running, was cancelled or has failed.
-    fn cut_message(&self) -> Option<(Key, Args)> {
-        let SlidesState { status, cut_slides, .. } = &self.view.slides;
-        let has_result =
-            !matches!(status, Status::Running { .. } | Status::Cancelled | Status::Failed);
-        if cut_slides.is_empty() || !has_result {
-            return None;
-        }
-        let separator = self.view.prefs.locale.get(keys::WORD_LIST);
-        let numbers = Vec::from_iter(cut_slides.iter().map(usize::to_string)).join(&separator);
-        Some((keys::SLIDES_CUT, args![count = cut_slides.len(), numbers].to_vec()))
-    }
-
-    fn status_message(&self) -> Option<(Key, Args)> {
+    /// Returns the text that describes the export, with its arguments.
+    pub(crate) fn slides_message(&self) -> Option<(Key, Args)> {
         let is_print = self.view.slides.is_print();
         Some(match self.view.slides.status {
             Status::Idle | Status::Printed => return None,

@@ -29,7 +29,7 @@ use diagram::{NetworkVm, Point};
 use paragraph::Paragraph;
 use std::rc::Rc;
 
-/// The size of a picture in CSS pixels.
+/// The size of a picture in CSS pixels, unless its text needs more height.
 pub const SLIDE: Size = Size::new(1280.0, 720.0);
 /// The size of the diagram in the picture of a step, which has its caption at the bottom.
 pub(super) const LOGS_ABOVE_CAPTION: Size = Size::new(SLIDE.width, 604.0);
@@ -122,8 +122,7 @@ pub(super) fn print_form(store: &Store) -> Option<PrintFormVm> {
 }
 
 fn status(store: &Store) -> String {
-    let messages = store.screen().slides_messages().map(|(key, args)| store.fill(key, &args));
-    Vec::from_iter(messages).join(" ")
+    store.screen().slides_message().map(|(key, args)| store.fill(key, &args)).unwrap_or_default()
 }
 
 fn part_form(store: &Store) -> PartFormVm {
@@ -146,8 +145,6 @@ fn part_form(store: &Store) -> PartFormVm {
 /// One picture.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SlideVm {
-    /// The number of the slide, or of the picture in a run.
-    pub number: usize,
     /// The name of the picture's files, without the extension. The names sort in the order of the
     /// run.
     pub name: String,
@@ -166,8 +163,8 @@ pub struct SlideVm {
     /// The caption as plain text.
     pub caption: String,
     pub caption_lines: Vec<CaptionLineVm>,
-    /// Whether the caption was too long, so that `caption_lines` lacks its end.
-    pub is_cut: bool,
+    /// In CSS pixels. It is that of [`SLIDE`], unless the caption is too long for that.
+    pub height: i32,
 }
 
 /// Builds the picture of the current step, with its narration.
@@ -243,10 +240,9 @@ fn picture(store: &Store, number: usize, text: &[Paragraph], room: Size) -> Slid
     let network_size = Size::new(network_width, logs_size.height);
     let beside_network = Size::new(logs_size.width - network_width, logs_size.height);
     let caption = Vec::from_iter(text.iter().map(|it| it.text.clone())).join(" ");
-    let (Caption { lines: caption_lines, is_cut }, drawing) =
+    let (Caption { lines: caption_lines, overflow }, drawing) =
         text_and_drawing(store, text, caption_corner);
     SlideVm {
-        number,
         name: format!("{:03}", number),
         prefs: Prefs { depth: store.screen().depth(), ..view.prefs },
         diagram: (logs_size.height > 0.0).then(|| main_pane(store, beside_network)),
@@ -258,7 +254,7 @@ fn picture(store: &Store, number: usize, text: &[Paragraph], room: Size) -> Slid
         caption_corner,
         caption: caption.trim().replace('\n', " "),
         caption_lines,
-        is_cut,
+        height: SLIDE.height as i32 + overflow,
     }
 }
 
@@ -272,7 +268,7 @@ fn text_and_drawing(
     let lay_out = |bottom: f64| caption::lay_out(text, corner, bottom as i32);
     if let Some(drawing) = slide_drawing(store) {
         let caption = lay_out(SLIDE.height - DRAWING_HEIGHT);
-        if !caption.is_cut || store.screen().network_place() != Some(NetworkPlace::Card) {
+        if caption.overflow == 0 || store.screen().network_place() != Some(NetworkPlace::Card) {
             return (caption, Some(drawing));
         }
     }

@@ -39,17 +39,16 @@ pub struct CaptionLineVm {
 
 pub(super) struct Caption {
     pub lines: Vec<CaptionLineVm>,
-    /// Whether the end of the text is missing.
-    pub is_cut: bool,
+    /// The height that the text needs beyond its room.
+    pub overflow: i32,
 }
 
-/// Lays out the text from `corner` in the largest fonts that fit. If even the smallest fonts do not
-/// fit, truncates the text.
+/// Lays out the text from `corner` in the largest fonts that fit above `bottom`, or else in the
+/// smallest.
 pub(super) fn lay_out(text: &[Paragraph], corner: Point, bottom: i32) -> Caption {
     let width = (SLIDE.width - 2.0 * SIDE_MARGIN) as i32 - corner.x;
     let gap = if corner.x > 0 { COLUMN_PARAGRAPH_GAP } else { PARAGRAPH_GAP };
-    let fits = |line: &CaptionLineVm| line.baseline <= bottom - PADDING;
-    let mut lines = Vec::new();
+    let (mut lines, mut overflow) = (Vec::new(), 0);
     for (headline_font, note_font) in FONTS {
         lines.clear();
         let mut top = corner.y + PADDING;
@@ -63,16 +62,12 @@ pub(super) fn lay_out(text: &[Paragraph], corner: Point, bottom: i32) -> Caption
             top = add_lines(&mut lines, paragraph, font, width, top);
             top += if paragraph.is_item { PARAGRAPH_GAP } else { gap };
         }
-        if lines.iter().all(fits) {
-            return Caption { lines, is_cut: false };
+        overflow = lines.last().map_or(0, |last| (last.baseline + PADDING - bottom).max(0));
+        if overflow == 0 {
+            break;
         }
     }
-    lines.retain(fits);
-    if let Some(last) = lines.last_mut() {
-        last.text.push('…');
-        last.spans.push((SpanStyle::Plain, "…".to_owned()));
-    }
-    Caption { lines, is_cut: true }
+    Caption { lines, overflow }
 }
 
 /// Adds the lines of a paragraph that starts at y = `top`, and returns the y at which it ends.
@@ -164,12 +159,5 @@ mod tests {
             let ems = line.text.chars().map(|c| if c == 'W' { 1.0 } else { 0.5 }).sum::<f64>();
             assert!(ems * f64::from(line.font) <= SLIDE.width - 2.0 * SIDE_MARGIN, "{line:?}");
         }
-    }
-
-    #[test]
-    fn a_caption_that_cannot_fit_is_cut_inside_the_picture() {
-        let lines = lay_out("Headline", &"x".repeat(5_000));
-        let last = lines.last().expect("there are lines");
-        assert!(last.text.ends_with('…') && f64::from(last.baseline) < SLIDE.height);
     }
 }
