@@ -13,7 +13,7 @@ use model::i18n::{Key, Locale, keys};
 use model::keyboard;
 use model::view_model::learn::lesson::OfferVm;
 use model::view_model::menu::manual_page;
-use model::view_model::share::{QrCodeVm, ShareVm, SnippetVm, package_size};
+use model::view_model::share::{QrCodeVm, ShareVm, SnippetVm, WarningVm, package_size};
 use yew::prelude::*;
 
 type Props = crate::components::widgets::props::Props<ShareVm>;
@@ -85,14 +85,19 @@ fn link(props: &Props) -> Html {
         <>
             { rows(props, &[ShareFormat::Link, ShareFormat::Card, ShareFormat::Backup]) }
             <p class="note" data-name="share-note">{ vm.note.clone() }</p>
-            if let Some(note) = &vm.local_note {
-                <p class="note" data-name="share-local">{ note.clone() }</p>
-            }
+            { link_warnings(&vm.warnings) }
             if let Some(note) = &vm.length_note {
                 <p class="problem" data-name="share-long">{ note.clone() }</p>
             }
         </>
     }
+}
+
+fn link_warnings(warnings: &[WarningVm]) -> Html {
+    warnings
+        .iter()
+        .map(|it| html! { <p class="note" data-name={it.name}>{ &it.text }</p> })
+        .collect()
 }
 
 fn embed_code(props: &Props) -> Html {

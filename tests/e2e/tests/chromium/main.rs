@@ -37,6 +37,7 @@ mod node_tab;
 mod offline;
 mod one_entry;
 mod panels;
+mod picture_files;
 mod posters;
 mod predict;
 mod presenting;

@@ -15,7 +15,7 @@ const STATUS: &str = "[data-name=slides-status]";
 const STEPS: usize = 4;
 
 /// Lets the page download into an empty directory, and returns the path that the archive will have.
-async fn allow_download(app: &App, name: &str) -> Result<PathBuf> {
+pub(crate) async fn allow_download(app: &App, name: &str) -> Result<PathBuf> {
     let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("slides-{name}"));
     fs::remove_dir_all(&dir).ok();
     fs::create_dir_all(&dir).expect("the directory is writable");
@@ -42,7 +42,7 @@ async fn open_share(size: Size, name: &str) -> Result<(App, PathBuf)> {
 }
 
 /// Starts the export, and returns the content of each file in the archive.
-async fn download(app: &App, path: &Path) -> Result<BTreeMap<String, Vec<u8>>> {
+pub(crate) async fn download(app: &App, path: &Path) -> Result<BTreeMap<String, Vec<u8>>> {
     app.click("slides-start").await?;
     // The timeout applies to each picture, so that the machine's speed does not decide the test.
     let progress = "document.querySelector('[data-name=share-dialog] progress')?.value";

@@ -19,6 +19,8 @@ pub enum FigureAction {
     /// Adds a node to the focus, or removes it.
     ToggleNode(NodeId),
     Caption(String),
+    /// Chooses whether the file has a link to the run.
+    Link(bool),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -30,13 +30,8 @@ impl RunSlides {
     /// invalid.
     pub(super) fn new(store: &Store, copy: &mut Store) -> Option<Self> {
         let mut part = store.screen().chosen_slide_part()?;
-        let mut timeline = store.run.timeline.clone();
-        // The sequence diagram must not reveal the steps that a lesson or a question hides.
-        let visible_end = *store.screen().default_slide_part().end();
-        if visible_end < timeline.len() {
-            timeline.seek(visible_end);
-            timeline.branch_off();
-        }
+        // The sequence diagram would draw the later steps, which a lesson or a question can hide.
+        let mut timeline = store.run.until(*part.end()).timeline;
         if store.screen().exports_what_follows() {
             let end = settled_position(&timeline, store.screen().depth()).unwrap_or(*part.end());
             timeline.seek(*part.end());

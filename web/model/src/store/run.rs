@@ -182,6 +182,20 @@ impl RunState {
         self.setup.notes_valid_until = inputs.common_prefix(self.timeline.inputs());
     }
 
+    /// Returns a copy of the run whose current branch ends at `end`, as far as possible at the same
+    /// position. A trace and an etcd test script still have their whole text.
+    pub(crate) fn until(&self, end: usize) -> Self {
+        let mut run = RunState::new(self.setup.clone(), self.timeline.clone());
+        run.set_record(self.record());
+        if end < run.timeline.len() {
+            run.timeline.seek(end);
+            run.timeline.branch_off();
+            run.timeline.seek(self.position().min(end));
+            run.setup.notes_valid_until = end.min(self.setup.notes_valid_until);
+        }
+        run
+    }
+
     /// Starts the scenario that the options name or imply. Falls back to the default scenario if
     /// that one is unknown or fails.
     pub fn open(options: &Options) -> Self {

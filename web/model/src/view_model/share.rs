@@ -9,21 +9,21 @@ pub mod picture;
 mod reach;
 pub mod slides;
 pub mod text;
+mod warnings;
 
 pub use embed_code::EmbedFormVm;
 pub use package::{PackageSizeVm, package, package_size};
+pub use warnings::WarningVm;
 
 use crate::action::{Addition, Export, Lecture, Panel, ShareFormat, View};
 use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use crate::store::base::catalogue;
 use crate::store::lectures::saved::local_link;
-use crate::store::run::setup::Source;
 use crate::view_model::learn::lesson::OfferVm;
 use activity::lecture::LectureLink;
 use qrcodegen::{QrCode, QrCodeEcc};
 use std::fmt::Write as _;
-use timeline::lab::Lab;
 
 /// Maximum length of a URL whose QR code a camera can still read from a projection.
 const MAX_QR_CHARS: usize = 1_200;
@@ -54,8 +54,8 @@ pub struct ShareVm {
     pub embed_form: EmbedFormVm,
     /// A note that says what the link contains, or why there is no link.
     pub note: String,
-    /// A warning that the link points to this computer.
-    pub local_note: Option<String>,
+    /// Empty if there is no link.
+    pub warnings: Vec<WarningVm>,
     /// A warning that the link of a lecture is too long for mail.
     pub length_note: Option<String>,
     /// A note that says what the SCORM package does, or why the activity cannot be packaged. `None`
@@ -184,7 +184,7 @@ pub fn share(store: &Store) -> ShareVm {
             Some(_) => keys::SHARE_LESSON_TOO_LONG,
             None => keys::NOTICE_TOO_LONG,
         }),
-        local_note: None,
+        warnings: Vec::new(),
         length_note: None,
         package_note,
         package,
@@ -196,9 +196,6 @@ pub fn share(store: &Store) -> ShareVm {
     };
     let url = texts[0].1.clone();
     let lacks_backup = store.current_slide().is_some_and(|(lecture, _)| !lecture.link.fits_url());
-    let has_disks =
-        |lab: &Lab| matches!(lab, Lab::Cluster(cluster) if !cluster.config().disks.is_empty());
-    let is_built_in = matches!(store.run.setup.source, Source::BuiltIn(_));
     let key = match lesson {
         _ if lacks_backup => keys::LECTURE_NO_LINK_WITH_NOTES,
         _ if is_lecture => keys::SHARE_HOLDS_LECTURE,
@@ -207,12 +204,11 @@ pub fn share(store: &Store) -> ShareVm {
         Some(_) => keys::SHARE_HOLDS_LESSON,
         None if store.study.practice.is_some() => keys::SHARE_HOLDS_PRACTICE,
         None if store.shown_question().is_some() => keys::SHARE_HOLDS_QUESTION,
-        None if !is_built_in && has_disks(store.lab()) => keys::SHARE_HOLDS_LOGS,
         None => keys::SHARE_HOLDS_RUN,
     };
     ShareVm {
         note: store.fill(key, args![count = url.chars().count()]),
-        local_note: is_local(&url).then(|| store.text(keys::SHARE_LOCAL)),
+        warnings: warnings::link_warnings(store),
         length_note: (is_lecture && url.len() > MAX_MAIL_CHARS)
             .then(|| store.text(keys::SHARE_LONG_LINK)),
         code: qr_code(&url),
@@ -278,14 +274,6 @@ fn add_offers(store: &Store) -> Vec<OfferVm> {
         );
     }
     offers
-}
-
-/// Returns whether a URL points to a file or to the computer that opens it.
-fn is_local(url: &str) -> bool {
-    let (scheme, rest) = url.split_once("://").unwrap_or_default();
-    let is_host =
-        |host| rest.strip_prefix(host).is_some_and(|rest: &str| rest.starts_with([':', '/']));
-    scheme == "file" || ["127.0.0.1", "localhost", "[::1]"].into_iter().any(is_host)
 }
 
 /// Encodes a URL as a QR code. Returns `None` if it is too long.
@@ -422,31 +410,6 @@ mod tests {
             let note = row.note.unwrap_or_default();
             let is_element = row.text.contains("<raft-glass");
             assert_eq!(note.contains("Access-Control-Allow-Origin: *"), is_element);
-        }
-    }
-
-    #[test]
-    fn only_logs_that_are_not_built_in_get_a_warning() {
-        let warns = |store: &Store| share(store).note.contains("real cluster");
-        let mut store = Store::with_scenario("stale-tail");
-        assert!(!warns(&store));
-        store.open_script_text(&store.run.to_script());
-        assert!(warns(&store));
-    }
-
-    #[test]
-    fn only_a_link_to_this_computer_gets_the_local_note() {
-        for (url, is_local) in [
-            ("http://127.0.0.1:8080/", true),
-            ("http://localhost/raft/", true),
-            ("http://[::1]:8080/", true),
-            ("file:///raftglass.html", true),
-            ("https://localhost.example.org/", false),
-            ("https://example.org/localhost/", false),
-        ] {
-            let mut store = store();
-            store.view.app_url = url.to_owned();
-            assert_eq!(share(&store).local_note.is_some(), is_local, "{url}");
         }
     }
 

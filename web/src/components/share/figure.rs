@@ -33,7 +33,7 @@ pub(crate) fn Figure(props: &Props) -> Html {
     let bar = html! {
         <div class="figure__bar">
             { controls(props) }
-            if let Some(url) = &vm.app_url { { link(props.text(keys::FIGURE_OPEN), url) } }
+            if let Some((label, url)) = &vm.link { { link(label.clone(), url) } }
         </div>
     };
     let (above, below) =

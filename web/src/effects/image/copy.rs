@@ -83,20 +83,22 @@ pub(super) fn copy(diagram: &Element, frame: Frame) -> Option<String> {
     ))
 }
 
-/// Recursively copies the computed styles of `shown` to attributes on `copy`, and removes the
-/// classes of `copy`.
+/// Recursively copies the computed styles of `shown` to attributes on `copy`. It removes classes,
+/// tooltips, labels and hidden elements, because they can have values that the picture lacks.
 fn inline_styles(window: &Window, shown: &Element, copy: &Element) {
     let style = window.get_computed_style(shown).ok().flatten();
+    if shown.tag_name() == "title" || attribute_value(style.as_ref(), "display") == "none" {
+        return copy.remove();
+    }
     for property in PROPERTIES {
         let value = attribute_value(style.as_ref(), property);
         if !value.is_empty() && value != "normal" {
             let _ = copy.set_attribute(property, &portable_value(property, value));
         }
     }
-    if attribute_value(style.as_ref(), "display") == "none" {
-        let _ = copy.set_attribute("display", "none");
+    for name in ["class", "aria-label"] {
+        let _ = copy.remove_attribute(name);
     }
-    let _ = copy.remove_attribute("class");
     // Go backward, because a halo is inserted before its text.
     let (children, copies) = (shown.children(), copy.children());
     for at in (0..children.length()).rev() {

@@ -112,6 +112,7 @@ impl Store {
             }
             FigureAction::Continue => self.show_stop(stop + 1),
             FigureAction::Caption(caption) => shown.caption = caption,
+            FigureAction::Link(is_wanted) => shown.has_link = is_wanted,
             FigureAction::Type(end, text) => match crate::typed::parse(&text) {
                 Some(position) => self.move_end(&figure, end, position),
                 None => {
@@ -194,9 +195,10 @@ impl Store {
     fn show_preview(&mut self, request: FigureRequest) -> bool {
         match (self.screen().figure(request), &mut self.view.figure) {
             (Ok(figure), earlier) => {
-                let (caption, stop) =
-                    earlier.take().map(|it| (it.caption, it.stop)).unwrap_or_default();
-                *earlier = Some(ShownFigure::new(figure, true, caption));
+                let kept = earlier.take().map(|it| (it.caption, it.has_link, it.stop));
+                let (caption, has_link, stop) = kept.unwrap_or_default();
+                let shown = ShownFigure::new(figure, true, caption);
+                *earlier = Some(ShownFigure { has_link, ..shown });
                 self.show_stop(stop);
                 return true;
             }

@@ -17,6 +17,7 @@ use raft_core::{NodeId, StateType};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 use timeline::Timeline;
+use what_if::strategies::BackoffComparison;
 
 /// The most stops that a figure has.
 pub(crate) const MAX_STOPS: usize = 100;
@@ -34,6 +35,9 @@ pub struct Figure {
     pub(crate) call: Option<SelectedCall>,
     /// There is at least one.
     pub(crate) stops: Vec<FigureStop>,
+    /// The position at which the run of its link ends. It is `None` for the figure of an embed,
+    /// whose page has the whole run anyway.
+    pub(crate) link_end: Option<usize>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -62,6 +66,8 @@ pub struct ShownFigure {
     pub(crate) figure: Rc<Figure>,
     pub(crate) is_preview: bool,
     pub(crate) caption: String,
+    /// Whether the author has asked for a link to the run in the file.
+    pub(crate) has_link: bool,
     /// The index of the stop.
     pub(crate) stop: usize,
     pub(crate) is_playing: bool,
@@ -71,8 +77,15 @@ pub struct ShownFigure {
 
 impl ShownFigure {
     pub(in crate::store) fn new(figure: Figure, is_preview: bool, caption: String) -> Self {
-        let figure = Rc::new(figure);
-        ShownFigure { figure, is_preview, caption, stop: 0, is_playing: false, problem: None }
+        ShownFigure {
+            figure: Rc::new(figure),
+            is_preview,
+            caption,
+            has_link: false,
+            stop: 0,
+            is_playing: false,
+            problem: None,
+        }
     }
 }
 
@@ -108,18 +121,18 @@ impl Screen<'_> {
     pub(in crate::store) fn figure(&self, request: FigureRequest) -> Result<Figure, NoticeText> {
         let FigureRequest { steps, mut choice, call, is_preview } = request;
         let depth = if call.is_some() { Depth::Etcd } else { self.depth() };
-        let mut run = RunState::new(self.run.setup.clone(), self.run.timeline.clone());
         let horizon = self.horizon().filter(|_| is_preview);
-        if let Some(horizon) = horizon.filter(|it| *it < run.timeline.len()) {
-            run.timeline.seek(horizon);
-            run.timeline.branch_off();
-            run.timeline.seek(self.run.position());
-        }
+        let mut run = self.run.until(horizon.unwrap_or(usize::MAX));
+        // A backoff can start after the position from which it is shown.
+        let mut backoff_start = 0;
         let stops = match &call {
             Some(call) => lines_of(call, &run, &mut choice),
             None if choice.diagram == Diagram::Backoff => {
                 run.timeline.play_to(steps.map_or(run.position(), |it| *it.start()));
-                probes_of(&run, &mut choice, horizon.is_some(), depth)?
+                let backoff = run.backoff(&choice.focus, horizon.is_some(), depth);
+                let backoff = backoff.ok_or_else(|| refusal(keys::PROBES_NONE, &[]))?;
+                backoff_start = backoff.position;
+                probes_of(&backoff, run.position(), &mut choice)
             }
             None => {
                 let steps = steps.unwrap_or_else(|| range::of_current_step(&mut run, depth));
@@ -129,11 +142,13 @@ impl Screen<'_> {
                 steps_of(&mut run, &steps, &choice.focus, depth)?
             }
         };
+        let (first, last) = (stops[0].position, stops[stops.len() - 1].position);
         if stops.len() > MAX_STOPS {
-            return Err(too_long(&(stops[0].position..=stops[stops.len() - 1].position)));
+            return Err(too_long(&(first..=last)));
         }
+        let link_end = is_preview.then_some(last.max(backoff_start));
         let (RunState { setup, timeline, .. }, record) = (run, self.run.record());
-        Ok(Figure { setup, timeline, record, depth, choice, call, stops })
+        Ok(Figure { setup, timeline, record, depth, choice, call, stops, link_end })
     }
 }
 
@@ -153,16 +168,13 @@ fn lines_of(call: &SelectedCall, run: &RunState, choice: &mut DiagramChoice) -> 
 }
 
 fn probes_of(
-    run: &RunState,
+    backoff: &BackoffComparison,
+    position: usize,
     choice: &mut DiagramChoice,
-    must_have_ended: bool,
-    depth: Depth,
-) -> Result<Vec<FigureStop>, NoticeText> {
-    let backoff = run.backoff(&choice.focus, must_have_ended, depth);
-    let backoff = backoff.ok_or_else(|| refusal(keys::PROBES_NONE, &[]))?;
+) -> Vec<FigureStop> {
     (choice.focus, choice.probe) = (vec![backoff.leader, backoff.follower], None);
-    let stop = |probe| FigureStop { position: run.position(), probe: Some(probe), reach: None };
-    Ok((1..=backoff.probe_count()).map(stop).collect())
+    let stop = |probe| FigureStop { position, probe: Some(probe), reach: None };
+    (1..=backoff.probe_count()).map(stop).collect()
 }
 
 /// Storage has room for two nodes, which must be the same at every stop. Network needs them all,

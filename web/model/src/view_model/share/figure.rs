@@ -37,7 +37,8 @@ pub struct FigureVm {
     pub stops: Vec<StopVm>,
     /// The warning that a safety rule is off.
     pub warning: Option<String>,
-    /// The query and the fragment that open the first stop in the app, unless the run is too long.
+    /// The query and the fragment that open the first stop in the app. `None` if the run is too
+    /// long, or cannot end at the last stop.
     pub link: Option<String>,
 }
 
@@ -61,8 +62,8 @@ pub struct PlayerVm {
     /// During playback, the time until the next stop.
     pub reading_ms: Option<u32>,
     pub caption: String,
-    /// The URL of the first stop in the app.
-    pub app_url: Option<String>,
+    /// The label and the URL of the link to the first stop in the app.
+    pub link: Option<(String, String)>,
 }
 
 struct Drawn {
@@ -102,12 +103,14 @@ pub fn player(store: &Store) -> Option<PlayerVm> {
     let room = if shown.is_preview { sizes.logs.width } else { sizes.page.width };
     let width = if room < MIN_WIDE_WIDTH { Width::Narrow } else { Width::Wide };
     let figure = drawn(&shown.figure, store.locale(), width);
+    let label = if shown.is_preview { keys::FIGURE_OPEN_RUN } else { keys::FIGURE_OPEN };
+    let link = figure.link.as_ref().filter(|_| shown.has_link || !shown.is_preview);
     Some(PlayerVm {
         stop: shown.stop,
         counter: counter(store.locale(), shown.stop, figure.stops.len()),
         reading_ms: shown.is_playing.then(|| figure.stops[shown.stop].reading_ms()),
         caption: shown.caption.trim().to_owned(),
-        app_url: figure.link.as_ref().map(|link| format!("{}{link}", store.view.app_url)),
+        link: link.map(|link| (store.text(label), format!("{}{link}", store.view.app_url))),
         figure,
     })
 }

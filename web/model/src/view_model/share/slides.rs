@@ -14,6 +14,7 @@ use crate::store::base::prefs::Prefs;
 use crate::store::screen::network::NetworkPlace;
 use crate::store::screen::sizes::Size;
 use crate::store::screen::slides::{MAX_PICTURES, Output, SlidesAction, Status};
+use crate::view_model::Scene;
 use crate::view_model::inspect::inside::{self, InsideVm};
 use crate::view_model::labels::Choice;
 use crate::view_model::lecture::TitleSlideVm;
@@ -222,10 +223,13 @@ fn picture(store: &Store, number: usize, text: &[Paragraph], room: Size) -> Slid
     let (scene, view) = (store.scene(), &store.view);
     let sequence_diagram = view.presentation.tall_timeline.then(|| {
         let width = SLIDE.width - 2.0 * SIDE_MARGIN;
+        let (playback, selection) = (&store.playback, &store.selection);
+        // The steps that a lesson hides would be in the file, although they are clipped.
+        let run = &store.run.until(store.screen().horizon().unwrap_or(usize::MAX));
+        let scene = Scene { run, ..scene };
         // `timeline` subtracts the height of the branch lines under the timeline. A picture does
         // not show them, so add their height here.
         let height = SEQUENCE_HEIGHT + f64::from(tracks::height(scene, view));
-        let (playback, selection) = (&store.playback, &store.selection);
         Rc::new(timeline(scene, playback, selection, &store.study, view, width, height))
     });
     let caption_corner = if room.width < SLIDE.width {

@@ -1,6 +1,6 @@
 //! The form in Share that makes a figure. The preview is in place of the diagram.
 
-use crate::components::share::{Props, export_button, row};
+use crate::components::share::{Props, export_button, link_warnings, row};
 use crate::components::widgets::button::on_click;
 use crate::components::widgets::handlers::input_value;
 use crate::components::widgets::typed_field::{Target, TypedField};
@@ -29,11 +29,11 @@ fn fields(props: &Props, vm: &FigureFormVm) -> Html {
     let dispatch = &props.dispatch;
     let oninput =
         dispatch.reform(|event: InputEvent| FigureAction::Caption(input_value(&event)).into());
-    let node = |node: &Choice| {
+    let checkbox = |name: &'static str, choice: &Choice| {
         html! {
             <label class="setting-switch">
-                <input type="checkbox" data-name="figure-node" checked={node.selected} onclick={on_click(dispatch, node.action.clone())} />
-                <span>{ &node.label }</span>
+                <input type="checkbox" data-name={name} checked={choice.selected} onclick={on_click(dispatch, choice.action.clone())} />
+                <span>{ &choice.label }</span>
             </label>
         }
     };
@@ -43,13 +43,16 @@ fn fields(props: &Props, vm: &FigureFormVm) -> Html {
             if !vm.nodes.is_empty() {
                 <div class="share-field" role="group" aria-label={props.text(keys::FIGURE_NODES)}>
                     <span aria-hidden="true">{ props.text(keys::FIGURE_NODES) }</span>
-                    { for vm.nodes.iter().map(node) }
+                    { for vm.nodes.iter().map(|node| checkbox("figure-node", node)) }
                 </div>
             }
             <label class="share-field"><span>{ props.text(keys::FIGURE_CAPTION) }</span>
                 <input type="text" autocomplete="off" data-name="figure-caption" value={vm.caption.clone()} {oninput} />
             </label>
             if let Some(problem) = &vm.problem { <p class="problem" data-name="figure-problem" role="alert">{ problem }</p> }
+            { for vm.link.iter().map(|link| checkbox("figure-link", link)) }
+            <p class="note" data-name="figure-link-note">{ &vm.link_note }</p>
+            { link_warnings(&vm.warnings) }
             <div class="deeds">{ export_button(props, "figure-download", keys::FIGURE_DOWNLOAD, Export::Figure) }</div>
             <p class="note">{ props.text(keys::FIGURE_HELP) }</p>
             { for props.vm.figure_rows.iter().map(|it| row(it, props)) }

@@ -2,7 +2,7 @@
 //! window, selection or panels.
 
 use super::{FigureVm, StopVm, Width};
-use crate::action::View;
+use crate::action::{Time, View};
 use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::base::prefs::Tab;
@@ -60,15 +60,26 @@ pub(super) fn draw(figure: &Figure, locale: Locale, width: Width) -> FigureVm {
         (stop.picture.width, stop.picture.height) = size;
     }
     store.go_to_stop(figure.stops[0]);
+    let warning = disabled_rules_warning(store.scene());
+    FigureVm { stops, warning, link: link(store, figure) }
+}
+
+/// Returns the query and the fragment that open the first stop, at which `store` must be.
+fn link(mut store: Store, figure: &Figure) -> Option<String> {
+    if let Some(end) = figure.link_end {
+        store.run = store.run.until(end);
+        store.reduce(Time::Seek(end));
+        // The link of a trace or an etcd test script has its whole text.
+        if !store.lab().is_interactive() && store.lab().peek().is_some() {
+            return None;
+        }
+        store.go_to_stop(figure.stops[0]);
+    }
     if figure.call.is_some() {
         store.reduce(View::OpenTab(Tab::Calls));
         store.selection.source.is_open = true;
     }
-    FigureVm {
-        stops,
-        warning: disabled_rules_warning(store.scene()),
-        link: store.screen().share_query(&store.playback).ok(),
-    }
+    store.screen().share_query(&store.playback).ok()
 }
 
 /// Takes the figure's `store` to each stop, and calls `visit` with the diagram there. Logs and

@@ -6,7 +6,6 @@ use crate::i18n::{Locale, keys};
 use crate::store::Store;
 use crate::store::screen::figure::Figure;
 use crate::view_model::inspect::source::figure::CodeVm;
-use crate::view_model::share::is_local;
 use bilingual::html::xml_text;
 use causes::calls::call_name;
 use diagram::Still;
@@ -27,7 +26,7 @@ pub struct FigureFile {
     figure: Rc<Figure>,
     caption: String,
     locale: Locale,
-    /// `None` if the site is on the author's own computer, where no reader could open it.
+    /// `None` unless the author has asked for a link, which holds more than the figure shows.
     app_url: Option<String>,
 }
 
@@ -35,12 +34,12 @@ impl FigureFile {
     /// Returns the file of the figure on the screen, or else of the one that Share would suggest.
     pub fn new(store: &Store) -> Result<Self, String> {
         let (figure, caption) = store.current_figure()?;
-        let app_url = Some(store.view.app_url.clone()).filter(|url| !is_local(url));
+        let has_link = store.view.figure.as_ref().is_some_and(|it| it.has_link);
         Ok(FigureFile {
             figure,
             caption: caption.trim().to_owned(),
             locale: store.locale(),
-            app_url,
+            app_url: has_link.then(|| store.view.app_url.clone()),
         })
     }
 
@@ -113,7 +112,7 @@ impl FigureFile {
             text(keys::FIGURE_SLIDER),
         );
         if let Some((site, place)) = self.app_url.as_ref().zip(figure.link.as_ref()) {
-            html += &link(&self.locale.get(keys::FIGURE_OPEN), &format!("{site}{place}"));
+            html += &link(&self.locale.get(keys::FIGURE_OPEN_RUN), &format!("{site}{place}"));
         }
         html + "</div>"
     }

@@ -1,12 +1,13 @@
 //! The form in Share that makes a figure, and the markup that embeds it.
 
-use super::{file, height, wide_and_narrow};
+use super::{Width, drawn, file, height, wide_and_narrow};
 use crate::action::{Direction, FigureAction, RangeEnd, ShareFormat};
 use crate::i18n::{Key, args, keys};
 use crate::store::Store;
 use crate::store::screen::figure::{ShownFigure, range_text};
 use crate::view_model::labels::{self, Choice};
 use crate::view_model::share::embed_code;
+use crate::view_model::share::warnings::{WarningVm, link_warnings};
 use activity::url::encode;
 use diagram::subject::Diagram;
 use std::fmt::Write as _;
@@ -20,6 +21,11 @@ pub struct FigureFormVm {
     pub caption: String,
     /// Why the last change was not made.
     pub problem: Option<String>,
+    /// The checkbox that adds a link to the file. `None` if there can be no link.
+    pub link: Option<Choice>,
+    /// Says what the link and the markup for this site hold, or why there are none.
+    pub link_note: String,
+    pub warnings: Vec<WarningVm>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -33,7 +39,7 @@ pub struct RangeEndVm {
 
 /// Returns `None` while the form is closed.
 pub(in crate::view_model::share) fn form(store: &Store) -> Option<FigureFormVm> {
-    let ShownFigure { figure, caption, problem, .. } = store.view.figure.as_ref()?;
+    let ShownFigure { figure, caption, has_link, problem, .. } = store.view.figure.as_ref()?;
     let end = |(end, label): (RangeEnd, Key)| {
         let label = store.text(label);
         let button = |(key, direction)| Choice {
@@ -52,11 +58,23 @@ pub(in crate::view_model::share) fn form(store: &Store) -> Option<FigureFormVm> 
         action: FigureAction::ToggleNode(node).into(),
     };
     let has_lanes = matches!(figure.choice.diagram, Diagram::Logs | Diagram::Storage);
+    let link = drawn(figure, store.locale(), Width::Wide).link.is_some().then(|| Choice {
+        label: store.text(keys::FIGURE_LINK),
+        selected: *has_link,
+        action: FigureAction::Link(!has_link).into(),
+    });
+    let link_note = match link {
+        Some(_) => store.fill(keys::FIGURE_LINK_HOLDS, args![last = figure.link_end?]),
+        None => store.text(keys::FIGURE_NO_LINK),
+    };
     Some(FigureFormVm {
         ends: if figure.has_range() { ends.map(end).to_vec() } else { Vec::new() },
         nodes: if has_lanes { figure.nodes().into_iter().map(node).collect() } else { Vec::new() },
         caption: caption.clone(),
         problem: problem.as_ref().map(|it| store.fill(it.key, &it.args)),
+        warnings: if link.is_some() { link_warnings(store) } else { Vec::new() },
+        link,
+        link_note,
     })
 }
 

@@ -1,4 +1,5 @@
 mod calls;
+mod leaks;
 mod making;
 mod options;
 mod stops;

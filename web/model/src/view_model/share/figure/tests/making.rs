@@ -1,6 +1,6 @@
 //! Makes figures in Share.
 
-use super::{headlines, in_layout, make_figure, nodes, shown};
+use super::{headlines, in_layout, make_figure, nodes, random_run, shown};
 use crate::action::{Command, Direction, FigureAction, RangeEnd, Select, ShareFormat, Study, Time};
 use crate::store::Store;
 use crate::store::fixture::{at_backoff, lesson_files, url_options};
@@ -143,6 +143,22 @@ fn the_iframe_opens_the_figure_of_the_preview() {
 }
 
 #[test]
+fn the_iframe_of_a_random_run_opens_the_figure_of_the_preview_and_ends_with_it() {
+    for seed in 0..6 {
+        let mut store = random_run(seed, 150);
+        store.reduce(Time::Seek(store.run.timeline.len() * (seed as usize + 2) / 8));
+        make_figure(&mut store);
+        let iframe = text_to_copy(&store, ShareFormat::FigureIframe).unwrap();
+        let url = iframe.split('"').nth(3).unwrap().replace("&amp;", "&");
+        let embed = Store::with_options(&url_options(&url));
+        let [own, embedded] = [&store, &embed].map(|it| in_layout(it, Width::Wide));
+        assert_eq!(headlines(&embedded), headlines(&own), "seed {seed}");
+        assert!(embedded.stops == own.stops, "seed {seed}");
+        assert_eq!(embed.run.timeline.len(), range(&store)[1], "seed {seed}");
+    }
+}
+
+#[test]
 fn a_lesson_card_gives_a_figure_without_its_text_or_its_future() {
     let mut store = Store::with_options(&[("lesson", "07"), ("mark", "rejected")]);
     store.reduce(Study::Start(Box::new(lesson_files("07-when-logs-disagree"))));
@@ -163,11 +179,9 @@ fn a_caption_stays_text_in_the_file_and_in_its_iframe() {
 }
 
 #[test]
-fn the_file_links_to_the_app_unless_that_is_on_this_computer() {
+fn the_element_has_the_caption_as_it_was_typed() {
     let mut store = of_repair();
-    for (site, has_link) in [("https://example.org/raft/", true), ("http://localhost:8080/", false)]
-    {
-        store.view.app_url = site.to_owned();
-        assert_eq!(file(&store).contains(site), has_link, "{site}");
-    }
+    store.reduce(FigureAction::Caption("1 + 1 is 100% “two” & 日志".to_owned()));
+    let element = text_to_copy(&store, ShareFormat::FigureElement).unwrap();
+    assert!(element.contains(r#" caption="1 + 1 is 100% “two” &amp; 日志" "#), "{element}");
 }
