@@ -153,6 +153,10 @@ impl<'a> Picture<'a> {
         self.context.policy().is_card()
     }
 
+    pub(crate) fn is_figure(&self) -> bool {
+        self.context.lesson.is_figure
+    }
+
     /// Returns the most important side panels that fit in this many columns.
     pub(crate) fn panels_in(&self, columns: usize) -> &[Panel] {
         let mut used = 0;

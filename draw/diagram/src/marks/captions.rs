@@ -149,7 +149,9 @@ fn draw_displaced(canvas: &mut Canvas, placed: Placed) {
     if lane.speaks && placed.rows.ready.is_none() {
         add_ready(canvas, placed, anywhere(canvas, placed, &lane.ready, Font::PLAIN, range));
     }
-    if let (0, Some(Panel::Timers(timers))) = (placed.layout.sides, picture.side.first()) {
+    if let (0, Some(Panel::Timers(timers))) = (placed.layout.sides, picture.side.first())
+        && !picture.is_figure()
+    {
         side::draw_timer_in_lane(canvas, placed, timers);
     }
     let displaced = picture.side.iter().skip(picture.panels_in(placed.layout.sides).len());
