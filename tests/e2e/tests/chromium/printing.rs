@@ -24,12 +24,12 @@ pub(crate) async fn save_pdf(page: &Page, name: &str, options: Value) -> Result<
     Ok(path)
 }
 
-/// Returns the texts of the printed diagrams that reach beyond their frame.
-async fn clipped_texts(page: &Page) -> Result<Vec<String>> {
-    let clipped = "return [...document.querySelectorAll('.handout-page__logs text')].filter((text) => {
-        const [own, frame] = [text, text.closest('.handout-page__logs')].map((it) => it.getBoundingClientRect());
+/// Returns the texts and the nodes of the printed diagrams that reach beyond their frame.
+async fn clipped_marks(page: &Page) -> Result<Vec<String>> {
+    let clipped = "return [...document.querySelectorAll('.handout-page__logs :is(text, .badge__disc)')].filter((mark) => {
+        const [own, frame] = [mark, mark.closest('.handout-page__logs')].map((it) => it.getBoundingClientRect());
         return Math.max(frame.left - own.left, own.right - frame.right, frame.top - own.top, own.bottom - frame.bottom) > 1;
-    }).map((text) => text.textContent)";
+    }).map((mark) => mark.outerHTML)";
     page.read(clipped).await
 }
 
@@ -132,14 +132,19 @@ async fn a_network_slide_is_printed_whole_with_or_without_a_text() -> Result {
         app.click("print-lecture").await?;
         app.page.until("window.isPrinting").await?;
         assert!(app.page.count(".handout-page__logs > .ring").await? > 0);
-        assert_eq!(clipped_texts(&app.page).await?, [""; 0]);
+        assert_eq!(clipped_marks(&app.page).await?, [""; 0]);
         Ok(())
     };
     app.keys("u").await?;
-    for name in ["add-to-lecture", "offer", "lecture-share"] {
+    for name in ["add-to-lecture", "offer", "slide-edit"] {
         app.click(name).await?;
     }
+    app.click("slide-text").await?;
+    app.keys("Control+a Backspace").await?;
+    app.click("slide-done").await?;
+    app.click("lecture-share").await?;
     print_whole().await?;
+    assert_eq!(app.page.count(".handout-page .is-caption").await?, 1);
     app.visit("?locale=en&path=02:candidate..heartbeats").await?;
     app.keys("u").await?;
     print_whole().await?;
