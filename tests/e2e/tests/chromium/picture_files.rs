@@ -105,7 +105,7 @@ async fn no_picture_file_has_a_value_that_it_does_not_draw() -> Result {
     app.click("slides-to-current").await?;
     let files = download(&app, &archive).await?;
     let all = files.iter().flat_map(|(name, content)| found(name, content));
-    assert_eq!(Vec::from_iter(all), ["k=shown"], "{:?}", files.keys());
+    assert_eq!(Vec::from_iter(all), ["k=shown"; 2], "{:?}", files.keys());
 
     // The chart is copied from the page, where it has hidden tooltips.
     app.visit("?locale=en&scenario=failover&tab=chart").await?;

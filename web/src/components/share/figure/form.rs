@@ -51,9 +51,9 @@ fn fields(props: &Props, vm: &FigureFormVm) -> Html {
             </label>
             if let Some(problem) = &vm.problem { <p class="problem" data-name="figure-problem" role="alert">{ problem }</p> }
             { for vm.link.iter().map(|link| checkbox("figure-link", link)) }
+            <div class="deeds">{ export_button(props, "figure-download", keys::FIGURE_DOWNLOAD, Export::Figure) }</div>
             <p class="note" data-name="figure-link-note">{ &vm.link_note }</p>
             { link_warnings(&vm.warnings) }
-            <div class="deeds">{ export_button(props, "figure-download", keys::FIGURE_DOWNLOAD, Export::Figure) }</div>
             <p class="note">{ props.text(keys::FIGURE_HELP) }</p>
             { for props.vm.figure_rows.iter().map(|it| row(it, props)) }
         </>
