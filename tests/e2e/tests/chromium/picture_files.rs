@@ -8,21 +8,23 @@ use e2e::{Result, Size, figure};
 use std::fs;
 use std::path::Path;
 
-/// At the mark, no cell has `folded` any more, and `later` is not written yet.
+/// At the mark, `Zold` is overwritten and compacted, and `Znew` is not written yet.
 const SCRIPT: &str = "cluster nodes=3 seed=1 clock=off
 campaign 1
 stabilize
-propose 1 k=folded
+propose 1 k=Zold
 stabilize
 propose 1 k=between
 stabilize
 snapshot 1
 snapshot 2
 snapshot 3
-propose 1 k=shown
+campaign 2
+stabilize
+propose 2 k=Zseen
 stabilize
 mark here
-propose 1 k=later
+propose 2 k=Znew
 stabilize
 ";
 
@@ -68,7 +70,7 @@ fn found(name: &str, content: &[u8]) -> Vec<&'static str> {
             assert!(!text.contains(hidden), "{name} has {hidden}");
         }
     }
-    ["k=shown", "k=folded", "k=later"].into_iter().filter(|it| text.contains(it)).collect()
+    ["Zseen", "Zold", "Znew"].into_iter().filter(|it| text.contains(it)).collect()
 }
 
 /// Clicks a button, and returns the planted values in the file that it downloads.
@@ -89,23 +91,23 @@ async fn no_picture_file_has_a_value_that_it_does_not_draw() -> Result {
     let [svg, png] = ["raftglass.svg", "raftglass.png"].map(|it| archive.with_file_name(it));
 
     let file = figure::download(&app.page).await?;
-    assert_eq!(found("figure.html", file.as_bytes()), ["k=shown"]);
+    assert_eq!(found("figure.html", file.as_bytes()), ["Zseen"]);
     app.page.js("window.saved = null").await?;
     app.click("figure-link").await?;
     app.click("figure-download").await?;
     app.page.until("window.saved").await?;
     let file: String = app.page.read("return saved.text()").await?;
-    assert_eq!(found("figure.html", file.as_bytes()), ["k=shown", "k=folded"]);
+    assert_eq!(found("figure.html", file.as_bytes()), ["Zseen", "Zold"]);
 
     app.click("fold-figure").await?;
     app.click("fold-export").await?;
-    assert_eq!(found_in_download(&app, "share-svg", &svg).await?, ["k=shown"]);
+    assert_eq!(found_in_download(&app, "share-svg", &svg).await?, ["Zseen"]);
     assert_eq!(found_in_download(&app, "share-png", &png).await?, [""; 0]);
     app.click("slides-from-current").await?;
     app.click("slides-to-current").await?;
     let files = download(&app, &archive).await?;
     let all = files.iter().flat_map(|(name, content)| found(name, content));
-    assert_eq!(Vec::from_iter(all), ["k=shown"; 2], "{:?}", files.keys());
+    assert_eq!(Vec::from_iter(all), ["Zseen"; 2], "{:?}", files.keys());
 
     // The chart is copied from the page, where it has hidden tooltips.
     app.visit("?locale=en&scenario=failover&tab=chart").await?;
