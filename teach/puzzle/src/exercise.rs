@@ -12,6 +12,10 @@ use crate::{EntryFate, Puzzle, Reachability, Solution};
 /// and leave the exercises of this one unchanged.
 pub const VERSION: u32 = 1;
 
+/// The start of each key in `localStorage` that has a student's answers. The fragment of the
+/// exercise follows. Each line of the value is a fragment with answers, and the first one counts.
+pub const STORAGE_PREFIX: &str = "raftglass.exercise.1";
+
 /// The number from which an exercise is generated.
 pub type Seed = u32;
 

@@ -3,6 +3,9 @@
 //! The work is in the URL, so every tab and every history entry has its own. But a student can
 //! follow the link to an exercise again, and a host page opens its embed at the original URL after
 //! a reload. For these two cases, `sessionStorage` maps the original fragment to the latest one.
+//!
+//! The answers to an exercise are also in `localStorage`, for other tabs and for the export of the
+//! user's work. Once they are checked, later answers are added after them.
 
 #[cfg(test)]
 mod tests;
@@ -10,6 +13,7 @@ mod tests;
 use crate::state::{Action, State};
 use crate::templates;
 use bilingual::Localized;
+use puzzle::exercise::STORAGE_PREFIX;
 
 /// The start of each key in `sessionStorage`. The original fragment follows.
 const KEY_PREFIX: &str = "raftglass.puzzle.1";
@@ -31,7 +35,14 @@ impl Entry {
     }
 }
 
-/// The history and the `sessionStorage` of a browser tab.
+/// A storage area of the browser.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Area {
+    Session,
+    Local,
+}
+
+/// The history and the storage of a browser tab.
 pub(crate) trait Tab {
     /// Returns the fragment of the current URL, with its `#`.
     fn fragment(&self) -> String;
@@ -39,9 +50,9 @@ pub(crate) trait Tab {
     fn origin(&self) -> Option<String>;
     /// Changes the URL. Browsers ignore very frequent changes.
     fn write_url(&mut self, entry: Entry, fragment: &str, origin: &str);
-    fn load(&self, key: &str) -> Option<String>;
-    /// Stores or removes a value. Returns `None` if storage is full or blocked.
-    fn store(&mut self, key: &str, value: Option<&str>) -> Option<()>;
+    fn load(&self, area: Area, key: &str) -> Option<String>;
+    /// Stores a value. Returns `None` if storage is full or blocked.
+    fn store(&mut self, area: Area, key: &str, value: &str) -> Option<()>;
 }
 
 pub(crate) struct Autosave {
@@ -56,6 +67,9 @@ pub(crate) struct Autosave {
     saved: String,
     /// Whether the browser has yet to accept a new history entry.
     needs_entry: bool,
+    /// Whether the student has given answers that `localStorage` lacks. Those in a link that was
+    /// only opened might be somebody else's.
+    has_new_answers: bool,
 }
 
 impl Autosave {
@@ -72,9 +86,12 @@ impl Autosave {
             origin: tab.origin().unwrap_or(fragment),
             saved: state.fragment(),
             needs_entry: false,
+            has_new_answers: false,
         };
         let key = autosave.key(&state).filter(|_| is_fresh);
-        let stored = key.and_then(|key| tab.load(&key));
+        let stored = key.and_then(|key| {
+            tab.load(Area::Session, &key).or_else(|| stored_answers(tab, &state).into_iter().next())
+        });
         if let Some(stored) = stored.filter(|stored| *stored != autosave.saved) {
             state.restore(&stored);
             autosave.write(tab, &state, Entry::Current);
@@ -92,6 +109,7 @@ impl Autosave {
     pub(crate) fn save(&mut self, tab: &mut impl Tab, state: &State, entry: Entry) {
         if state.fragment() != self.saved {
             self.is_restored = false;
+            self.has_new_answers = state.fragment() != state.shared_fragment();
             self.write(tab, state, entry);
         } else if self.failure.is_some() {
             self.write(tab, state, Entry::Current);
@@ -110,9 +128,12 @@ impl Autosave {
             tab.write_url(Entry::Current, &fragment, &self.origin);
         }
         // After checking the answers, a student can follow the link again to start over.
-        let value = (self.is_embedded || state.is_asking()).then_some(fragment.as_str());
+        let resumes = self.is_embedded || state.is_asking();
+        let value = if resumes { fragment.clone() } else { state.shared_fragment() };
         let key = self.key(state);
-        let is_stored = key.is_none_or(|key| tab.store(&key, value).is_some() || value.is_none());
+        let is_in_tab = key.is_none_or(|key| tab.store(Area::Session, &key, &value).is_some());
+        self.has_new_answers = self.has_new_answers && store_answers(tab, state).is_none();
+        let is_stored = (is_in_tab || !resumes) && !self.has_new_answers;
         let is_in_url = tab.fragment() == fragment;
         self.failure = match (is_in_url, is_stored) {
             (true, true) => None,
@@ -133,4 +154,27 @@ impl Autosave {
         let exercise = state.attempt.as_ref().map(|_| state.shared_fragment());
         exercise.map(|link| format!("{KEY_PREFIX}{link}"))
     }
+}
+
+/// Returns the fragments that `localStorage` has for the open exercise, if any.
+fn stored_answers(tab: &impl Tab, state: &State) -> Vec<String> {
+    let text = tab.load(Area::Local, &answers_key(state)).unwrap_or_default();
+    text.lines().map(str::to_owned).collect()
+}
+
+/// Adds the answers to those in `localStorage`. They replace the first ones if those are unchecked.
+/// Otherwise they are added once they are checked. Returns `None` if storage is full or blocked.
+fn store_answers(tab: &mut impl Tab, state: &State) -> Option<()> {
+    let (mut stored, answers) = (stored_answers(tab, state), state.fragment());
+    match stored.first() {
+        None => stored.push(answers),
+        Some(first) if State::open(first).is_asking() => stored[0] = answers,
+        Some(_) if state.is_asking() || stored.contains(&answers) => return Some(()),
+        Some(_) => stored.push(answers),
+    }
+    tab.store(Area::Local, &answers_key(state), &stored.join("\n"))
+}
+
+fn answers_key(state: &State) -> String {
+    format!("{STORAGE_PREFIX}{}", state.shared_fragment())
 }

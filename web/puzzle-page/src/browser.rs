@@ -1,6 +1,6 @@
 //! The page's access to the browser: its options, its URL, storage, the clipboard and the focus.
 
-use crate::autosave::{Entry, Tab};
+use crate::autosave::{Area, Entry, Tab};
 use bilingual::Language;
 use bilingual::preferences::{self, StoredPreferences};
 use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
@@ -85,8 +85,7 @@ impl Options {
 }
 
 fn saved_preferences() -> Option<String> {
-    let storage = window()?.local_storage().ok()??;
-    storage.get_item(preferences::KEY).ok()?
+    storage(Area::Local)?.get_item(preferences::KEY).ok()?
 }
 
 /// Returns the language for a BCP 47 tag.
@@ -126,21 +125,20 @@ impl Tab for Options {
         write(origin.into(), "", &url).ok();
     }
 
-    fn load(&self, key: &str) -> Option<String> {
-        session_storage()?.get_item(key).ok()?
+    fn load(&self, area: Area, key: &str) -> Option<String> {
+        storage(area)?.get_item(key).ok()?
     }
 
-    fn store(&mut self, key: &str, value: Option<&str>) -> Option<()> {
-        let storage = session_storage()?;
-        match value {
-            Some(value) => storage.set_item(key, value).ok(),
-            None => storage.remove_item(key).ok(),
-        }
+    fn store(&mut self, area: Area, key: &str, value: &str) -> Option<()> {
+        storage(area)?.set_item(key, value).ok()
     }
 }
 
-fn session_storage() -> Option<web_sys::Storage> {
-    window()?.session_storage().ok()?
+fn storage(area: Area) -> Option<web_sys::Storage> {
+    match area {
+        Area::Session => window()?.session_storage().ok()?,
+        Area::Local => window()?.local_storage().ok()?,
+    }
 }
 
 /// Opens a URL in this tab.

@@ -287,8 +287,8 @@ bilingual::templates! {
         zh: "请先输入这个节点的日志，再填写当前任期或提交索引。",
     };
     pub(crate) const RESTORED = {
-        en: "Your earlier work in this tab was restored.",
-        zh: "已恢复你之前在此标签页中的内容。",
+        en: "Your earlier work was restored.",
+        zh: "已恢复你之前的内容。",
     };
     pub(crate) const URL_NOT_SAVED = {
         en: "The browser did not update this page’s URL, so a reload can lose your latest \

@@ -13,7 +13,8 @@ const LOGS: &str = "#logs=1+2/1";
 struct FakeTab {
     /// The fragment and the origin of each history entry up to the current one.
     history: Vec<(String, Option<String>)>,
-    storage: BTreeMap<String, String>,
+    /// The storage areas, in the order of [`Area`].
+    storage: [BTreeMap<String, String>; 2],
     is_full: bool,
     is_throttled: bool,
 }
@@ -34,17 +35,12 @@ impl Tab for FakeTab {
         }
     }
 
-    fn load(&self, key: &str) -> Option<String> {
-        self.storage.get(key).cloned()
+    fn load(&self, area: Area, key: &str) -> Option<String> {
+        self.storage[area as usize].get(key).cloned()
     }
 
-    fn store(&mut self, key: &str, value: Option<&str>) -> Option<()> {
-        match value {
-            Some(_) if self.is_full => return None,
-            Some(value) => self.storage.insert(key.into(), value.into()),
-            None => self.storage.remove(key),
-        };
-        Some(())
+    fn store(&mut self, area: Area, key: &str, value: &str) -> Option<()> {
+        (!self.is_full).then(|| drop(self.storage[area as usize].insert(key.into(), value.into())))
     }
 }
 
@@ -69,6 +65,13 @@ impl Session {
     fn follow_link(&mut self, fragment: &str) {
         self.tab.history.push((fragment.into(), None));
         self.reload();
+    }
+
+    /// Closes the tab, and opens a fragment in a new tab of the same browser.
+    fn reopen(&mut self, fragment: &str) {
+        self.tab.storage[Area::Session as usize].clear();
+        self.tab.history.clear();
+        self.follow_link(fragment);
     }
 
     fn back(&mut self) {
@@ -126,6 +129,44 @@ fn the_link_to_an_exercise_restores_the_answers_until_they_are_checked() {
     session.apply(Action::Submit);
     session.follow_link(EXERCISE);
     assert!(session.answers().reachable.is_none() && !session.autosave.is_restored);
+}
+
+#[test]
+fn the_answers_outlive_the_tab_and_the_first_checked_ones_are_never_replaced() {
+    for is_embedded in [false, true] {
+        let mut session = Session::open(EXERCISE, is_embedded);
+        let answers = session.answer();
+        session.reopen(EXERCISE);
+        assert!(session.answers() == answers && session.state.is_asking());
+        session.apply(Action::Submit);
+        let checked = session.state.fragment();
+        session.reopen(EXERCISE);
+        assert!(session.state.fragment() == checked && !session.state.is_asking());
+    }
+    let mut session = Session::open(EXERCISE, false);
+    session.answer();
+    session.apply(Action::Submit);
+    let first = session.state.fragment();
+    session.follow_link(EXERCISE);
+    session.apply(Action::Answer(Answer::Reachable(true)));
+    session.apply(Action::Answer(Answer::ToggleWinner(0)));
+    for entry in 0..session.answers().fates.len() {
+        session.apply(Action::Answer(Answer::Outlook(entry, EntryFate::Safe)));
+    }
+    session.apply(Action::Submit);
+    let second = session.state.fragment();
+    let stored = &session.tab.storage[Area::Local as usize];
+    let expected = format!("{first}\n{second}");
+    assert_eq!(stored[&format!("{STORAGE_PREFIX}{EXERCISE}&v=1")], expected);
+}
+
+#[test]
+fn the_answers_in_a_link_are_not_stored_as_the_readers_own() {
+    let mut session = Session::open(&format!("{EXERCISE}&reachable=no"), false);
+    session.apply(Action::Select(session.state.selected));
+    session.autosave.write(&mut session.tab, &session.state, Entry::Current);
+    session.reopen(EXERCISE);
+    assert_eq!(session.answers().reachable, None);
 }
 
 #[test]
