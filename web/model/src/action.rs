@@ -374,7 +374,12 @@ pub enum Run {
     /// are not replayed.
     Fork,
     /// The saved runs and the progress of all tabs have been read from browser storage.
-    SavedWorkLoaded(Vec<SavedRun>, LessonProgress),
+    SavedWorkLoaded {
+        runs: Vec<SavedRun>,
+        progress: LessonProgress,
+        /// Whether the storage has other work, such as the answers to an exercise.
+        has_items: bool,
+    },
     /// A save has failed.
     SaveProblem(SaveProblem),
     /// Opens the saved run with this name.
@@ -401,6 +406,8 @@ pub enum Run {
         text: String,
         open_now: bool,
     },
+    /// Adds the work in an exported file to the user's.
+    ImportWork(String),
     /// A dropped or chosen file could not be opened.
     FileUnreadable(FileError),
     /// Fetches and opens the lesson, challenge or script at this URL.

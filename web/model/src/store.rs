@@ -312,6 +312,7 @@ impl Store {
                 self.selection.follow_newer_leader(&self.run);
             }
             self.update_attempt();
+            self.study.record_card();
             self.lessons().follow_answer();
         }
         let (locale, lesson) = (self.locale(), self.study.lesson.as_mut());
@@ -323,7 +324,8 @@ impl Store {
     /// action does this already, so call it only after using [`Store::player`] directly.
     pub fn settle(&mut self) {
         self.follow_progress_reset();
-        self.study.record_lesson(self.run.setup.seed);
+        self.study.record_card();
+        self.study.record_solution(self.run.setup.seed);
         self.clear_outdated_redo();
     }
 

@@ -14,7 +14,7 @@ use model::store::lectures::saved::LectureWrite;
 use model::store::storage::address::{Address, Occasion};
 use model::store::storage::backup::Documents;
 use model::store::storage::saved_run::RunToSave;
-use model::store::storage::{Saver, lectures, progress, saved_runs};
+use model::store::storage::{self, Saver, lectures, saved_runs};
 use model::store::study::lesson_progress::LessonProgress;
 use yew::html::Scope;
 
@@ -142,9 +142,7 @@ impl Autosave {
     /// Saves the current run, and sends the app the work of all tabs.
     pub(crate) fn load_saved_work(&self, store: &Store) {
         self.save_if_changed(store);
-        let local = &self.saver.local;
-        let runs = saved_runs::load_all(local, now_ms());
-        self.send(Run::SavedWorkLoaded(runs, progress::load(local)));
+        self.send(storage::saved_work(&self.saver.local, now_ms()));
     }
 
     pub(crate) fn delete_saved_work(&self, store: &Store) {

@@ -15,6 +15,7 @@ use model::effect::Effect;
 use model::i18n::keys;
 use model::slide_export::Slides;
 use model::store::Store;
+use model::store::study::lesson::LessonFiles;
 use model::view_model::lecture::speaker::{self, SpeakerVm};
 use model::view_model::share;
 use model::view_model::share::figure::file::FigureFile;
@@ -197,11 +198,17 @@ impl App {
     pub(super) fn open_dropped(&mut self, ctx: &Context<Self>, dropped: Dropped) -> bool {
         let link = ctx.link().clone();
         ctx.link().send_future(async move {
+            let is_import = matches!(dropped, Dropped::Work(_));
             let opened = match dropped::read(dropped).await {
                 Ok(opened) => opened,
                 Err(error) => return Msg::Dispatch(Run::FileUnreadable(error).into()),
             };
             let open = Msg::Dispatch(match opened.content {
+                Loaded::Script(text) | Loaded::Lesson(LessonFiles { script: text, .. })
+                    if is_import =>
+                {
+                    Run::ImportWork(text).into()
+                }
                 Loaded::Lesson(files) => Study::StartDropped(Box::new(files)).into(),
                 Loaded::Script(text) => Run::ScriptLoaded { text, open_now: false }.into(),
             });

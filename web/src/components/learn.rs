@@ -8,7 +8,7 @@ use crate::components::widgets::button::{Button, on_click, on_single_click};
 use crate::components::widgets::focus::with_focus;
 use crate::components::widgets::handlers::on_files_picked;
 use crate::components::widgets::props::Props;
-use crate::effects::dropped::DroppedFile;
+use crate::effects::dropped::Dropped;
 use diagram::style::{RoleStyle, hue_class};
 use model::action::{Action, Deletion, Export, Lecture, Panel, Predict, Run, Study, View};
 use model::i18n::{Key, keys};
@@ -20,7 +20,7 @@ use yew::prelude::*;
 
 /// Renders the library, which replaces everything but the header. `files` receives the lesson
 /// directory or the exported file that the user picks.
-pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile>>) -> Html {
+pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Dropped>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let button = |name, key: Key, action: Action| {
         Button::new(name, props.text(key), "", action).render(dispatch)
@@ -67,7 +67,7 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
                 <p class="note">{ props.text(keys::LIBRARY_OWN_HELP) }</p>
                 <div class="deeds">
                     <label class="button file">{ props.text(keys::LIBRARY_FOLDER) }
-                        <input type="file" class="hidden" data-name="lesson-folder" webkitdirectory=true multiple=true onchange={on_files_picked(files)} />
+                        <input type="file" class="hidden" data-name="lesson-folder" webkitdirectory=true multiple=true onchange={on_files_picked(&files.reform(Dropped::Files))} />
                     </label>
                     { button("library-script", keys::LIBRARY_OPEN_SCRIPT, View::Open(Panel::Script).into()) }
                 </div>
@@ -78,7 +78,7 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
                         { button("export-learned", keys::LIBRARY_EXPORT, Export::Backup.into()) }
                     }
                     <label class="button file">{ props.text(keys::LIBRARY_IMPORT) }
-                        <input type="file" class="hidden" data-name="import-learned" accept=".txt,text/plain" onchange={on_files_picked(files)} />
+                        <input type="file" class="hidden" data-name="import-learned" accept=".txt,text/plain" onchange={on_files_picked(&files.reform(Dropped::Work))} />
                     </label>
                     if vm.has_saved_data {
                         { Button::new("forget-learned", vm.delete_label.clone(), "", Study::Delete(Deletion::Progress)).render(dispatch) }

@@ -4,6 +4,7 @@ use course::lesson::{Kind, language};
 use js_sys::{Array, Promise, Reflect};
 use model::action::{FileError, FileErrorKind};
 use model::store::run::setup::MAX_TRACE_BYTES;
+use model::store::storage::backup;
 use model::store::study::lesson::LessonFiles;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -27,6 +28,8 @@ pub(crate) struct DroppedFile {
 /// The contents of a drop or a file picker.
 pub(crate) enum Dropped {
     Files(Vec<DroppedFile>),
+    /// A file that was chosen to be imported as exported work.
+    Work(Vec<DroppedFile>),
     /// Directories, and any files that were dropped with them.
     Entries(Vec<FileSystemEntry>),
 }
@@ -60,7 +63,7 @@ pub(crate) fn from_file_list(list: &FileList) -> Vec<DroppedFile> {
 /// more than [`MAX_FILES`], or if an entry is unreadable.
 async fn list_files(dropped: Dropped) -> Result<Vec<DroppedFile>, FileError> {
     let (mut files, mut queue) = match dropped {
-        Dropped::Files(files) => (files, Vec::new()),
+        Dropped::Files(files) | Dropped::Work(files) => (files, Vec::new()),
         Dropped::Entries(entries) => (Vec::new(), entries),
     };
     files.retain(|item| !is_hidden(&item.path));
@@ -135,7 +138,7 @@ async fn read_text(file: &File) -> Result<String, FileError> {
         return Err(file_error(kind, file));
     }
     let bytes = JsFuture::from(file.array_buffer()).await;
-    match bytes.map(|bytes| script::decode(js_sys::Uint8Array::new(&bytes).to_vec())) {
+    match bytes.map(|bytes| backup::decode(js_sys::Uint8Array::new(&bytes).to_vec())) {
         Ok(Ok(text)) if text.trim().is_empty() => Err(file_error(FileErrorKind::Empty, file)),
         Ok(Ok(text)) => Ok(text),
         Ok(Err(error)) => Err(file_error(error.into(), file)),

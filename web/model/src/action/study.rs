@@ -46,6 +46,8 @@ pub enum Study {
     StartAgain,
     /// Shows the last card of a finished lesson or path.
     ShowResult,
+    /// Shows the first question that the attempt at the lesson or its path has skipped.
+    ShowOpenQuestion,
     /// The stored progress has been read, which another tab might have changed.
     ProgressLoaded(LessonProgress),
     /// Deletes saved work. The first time, it only asks the user to confirm.

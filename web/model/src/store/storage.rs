@@ -1,12 +1,13 @@
 //! Keeps the user's work in browser storage, and reports when it cannot.
 //!
-//! Runs with user input, typed scripts, the lesson progress and lectures are in `localStorage`,
-//! which all tabs share. What a tab shows is in its `sessionStorage`, so that a reload or Back
-//! restores it.
+//! Runs with user input, typed scripts, the lesson progress, lectures and other [items] are in
+//! `localStorage`, which all tabs share. What a tab shows is in its `sessionStorage`, so that a
+//! reload or Back restores it.
 
 pub mod address;
 pub mod arrival;
 pub mod backup;
+pub mod items;
 pub mod lecture_url;
 pub mod lectures;
 pub mod progress;
@@ -18,6 +19,7 @@ pub mod tab;
 mod tests;
 pub mod thumbnail;
 
+use crate::action::Run;
 use crate::store::base::digest::Digest;
 use crate::store::base::saving::SaveProblem;
 use crate::store::study::StudyState;
@@ -38,6 +40,15 @@ pub trait Storage {
 /// The storage is full or blocked, or the text is too long for it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NotSaved;
+
+/// Reads the work of all tabs, and returns the action that passes it to the store.
+pub fn saved_work(local: &impl Storage, now_ms: u64) -> Run {
+    Run::SavedWorkLoaded {
+        runs: saved_runs::load_all(local, now_ms),
+        progress: progress::load(local),
+        has_items: items::has_any(local),
+    }
+}
 
 /// Writes the changes of one app instance to storage.
 ///
@@ -150,10 +161,11 @@ impl<S: Storage> Saver<S> {
         (is_lost && !is_reported).then_some(SaveProblem::ProgressNotSaved)
     }
 
-    /// Deletes the saved runs and the lesson progress of all tabs. `reset` is the progress after
-    /// the deletion.
+    /// Deletes the saved runs, the answers to exercises and the lesson progress of all tabs.
+    /// `reset` is the progress after the deletion.
     pub fn delete_all(&self, reset: &LessonProgress) {
         saved_runs::delete_all(&self.local);
+        items::delete_progress(&self.local);
         progress::delete(&self.local, reset);
     }
 

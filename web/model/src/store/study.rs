@@ -3,6 +3,7 @@
 pub mod attempt;
 pub mod lesson;
 pub mod lesson_progress;
+pub mod part;
 pub mod path;
 pub mod predict;
 
@@ -28,6 +29,8 @@ pub struct StudyState {
     /// The lesson that was closed last, so that the learner can return to it.
     pub(super) left_lesson: Option<Lesson>,
     pub lesson_progress: LessonProgress,
+    /// Whether the browser has stored [items](crate::store::storage::items) of work.
+    pub has_stored_items: bool,
     pub predict: PredictState,
     /// The current step and card on a path. A lesson opened on its own counts as a path with one
     /// step.

@@ -361,9 +361,8 @@ fn check_lesson_card(files: &LessonFiles, line: &str) -> CheckResult {
 fn check_progress(text: &str, expected: &Expectations) -> CheckResult {
     let progress = LessonProgress::parse(text);
     check_written_back(text)?;
-    let all = LESSONS.iter().chain(CHALLENGES).map(|entry| entry.id);
-    let is_finished = |id: &&str| progress.get(id).is_some_and(|record| record.is_finished());
-    let finished: BTreeSet<&str> = all.filter(is_finished).collect();
+    let done = LESSONS.iter().chain(CHALLENGES).filter(|entry| progress.is_done(entry));
+    let finished: BTreeSet<&str> = done.map(|entry| entry.id).collect();
     let expected: BTreeSet<&str> =
         expected.lines_for("learned.txt").flat_map(|ids| ids.split(' ')).collect();
     let differing = &finished ^ &expected;

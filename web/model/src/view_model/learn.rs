@@ -12,14 +12,14 @@ use crate::store::base::notice;
 use crate::store::base::scenarios::is_built_in_scenario;
 use crate::store::run::setup::Source;
 use crate::store::storage::saved_run::{SavedRun, SavedText};
-use crate::store::study::lesson_progress::LessonRecord;
+use crate::store::study::part::Part;
 use crate::store::study::{StudyState, path};
 use crate::tenths::Tenths;
 use crate::view_model::Scene;
 use crate::view_model::lecture::saved::SavedLectureVm;
 use crate::view_model::page::header;
 use ::predict::Kinds;
-use activity::path::Lecture;
+use activity::path::{Lecture, PathStep};
 
 /// The number of a typed script's lines that the list of saved work shows.
 const EXCERPT_LINES: usize = 3;
@@ -183,24 +183,25 @@ const DAYS_FROM_MINUTES: u64 = 2 * MINUTES_PER_DAY;
 /// The size from which a saved run's size is shown.
 const LARGE_RUN_MEGABYTES: f64 = 0.1;
 
-/// Returns the name of the path to continue, and its next lesson. Among the unfinished paths it
+/// Returns the name of the path to continue, and its next step. Among the unfinished paths it
 /// prefers the one being followed, then one that was started, then the first. If all are finished,
-/// it returns the first path and the first lesson of the course.
-pub(crate) fn next_lesson(study: &StudyState) -> (&'static str, Option<&'static CatalogueEntry>) {
+/// it returns the first path and its first step.
+pub(crate) fn next_lesson(study: &StudyState) -> (&'static str, Option<PathStep>) {
     let progress = &study.lesson_progress;
     let unfinished = path::names().filter_map(|name| {
         let steps = catalogue::path_steps(name).ok()?;
-        let step = &steps[path::next_step(progress, name, &steps)?];
-        Some((name, LESSONS.iter().find(|entry| entry.id == step.target)))
+        Some((name, steps.get(path::next_step(progress, name, &steps)?).cloned()))
     });
     let unfinished: Vec<_> = unfinished.collect();
     let position = study.path_position.as_ref();
     let is_current = |name| position.is_some_and(|position| position.path == name);
-    let is_started = |name| progress.get(&path::record_name(name)).is_some();
     let found = unfinished.iter().find(|(name, _)| is_current(*name));
-    let found = found.or_else(|| unfinished.iter().find(|(name, _)| is_started(name)));
-    let first = || (path::names().next().unwrap_or(""), LESSONS.first());
-    found.or(unfinished.first()).copied().unwrap_or_else(first)
+    let found =
+        found.or_else(|| unfinished.iter().find(|(name, _)| path::is_started(progress, name)));
+    found.or(unfinished.first()).cloned().unwrap_or_else(|| {
+        let first = path::names().next().unwrap_or("");
+        (first, catalogue::path_steps(first).unwrap_or_default().into_iter().next())
+    })
 }
 
 /// Builds the list item for a saved run.
@@ -259,7 +260,8 @@ pub fn library(
     query: &str,
     has_manual: bool,
 ) -> LibraryVm {
-    let (path, next) = next_lesson(study);
+    let (path, step) = next_lesson(study);
+    let next = step.and_then(|step| catalogue::lesson(&step.target));
     let (title, watch) =
         next.map_or(("", ""), |it| (it.title(scene.locale), it.watch(scene.locale)));
     let minutes = next.map_or(0, |entry| entry.minutes);
@@ -300,7 +302,9 @@ pub fn library(
         challenges: CHALLENGES.iter().map(|entry| lesson_item(scene, study, entry)).collect(),
         topics: TOPICS.iter().map(topic).collect(),
         open_topic: None,
-        has_saved_data: !study.lesson_progress.is_empty() || !saved_runs.is_empty(),
+        has_saved_data: !study.lesson_progress.is_empty()
+            || !saved_runs.is_empty()
+            || study.has_stored_items,
         delete_label: scene.text(delete_key),
     }
 }
@@ -309,8 +313,10 @@ pub fn library(
 /// has a tick if the learner has finished the part of it that is on a path.
 fn headline(scene: Scene, study: &StudyState, paths: &[PathVm], title: &str) -> String {
     let steps = || paths.iter().flat_map(|path| &path.steps);
-    let has_tick = |id| is_done(study, id) || steps().any(|step| step.done && step.id == id);
-    let count = LESSONS.iter().filter(|entry| has_tick(entry.id)).count();
+    let has_tick = |entry: &&CatalogueEntry| {
+        study.lesson_progress.is_done(entry) || steps().any(|it| it.done && it.id == entry.id)
+    };
+    let count = LESSONS.iter().filter(has_tick).count();
     let key = match count {
         0 => keys::LIBRARY_FIRST,
         1 => keys::LIBRARY_ONE_DONE,
@@ -340,11 +346,18 @@ fn lectures(scene: Scene, has_manual: bool) -> Vec<LectureVm> {
 /// Builds a learning path.
 fn path(scene: Scene, study: &StudyState, name: &'static str, thumbnail: &str) -> PathVm {
     let steps = catalogue::path_steps(name).unwrap_or_default();
+    let progress = &study.lesson_progress;
+    let attempt = path::attempt(progress, name);
     let steps = steps.iter().enumerate().filter_map(|(at, step)| {
-        let item = lesson_item(scene, study, LESSONS.iter().find(|entry| entry.id == step.target)?);
-        let done = path::is_step_finished(&study.lesson_progress, name, at, step);
-        let note = if done { String::new() } else { item.note };
-        Some(ItemVm { done, note, ..item })
+        let (entry, part) = (catalogue::lesson(&step.target)?, Part::of_step(step)?);
+        let done = path::is_step_finished(progress, name, at, step);
+        let note = match (done, attempt.and_then(|_| part.first_open_question(attempt))) {
+            (false, _) => unfinished_note(scene, study, entry, &part),
+            (true, Some(_)) => scene.text(keys::LIBRARY_STILL_ASKED),
+            (true, None) => String::new(),
+        };
+        let title = entry.title(scene.locale).to_owned();
+        Some(ItemVm { id: entry.id.to_owned(), title, note, done })
     });
     PathVm {
         name,
@@ -355,34 +368,31 @@ fn path(scene: Scene, study: &StudyState, name: &'static str, thumbnail: &str) -
     }
 }
 
-/// Returns whether a lesson is finished, or a challenge is solved.
-fn is_done(study: &StudyState, id: &str) -> bool {
-    let is_done = |record: &LessonRecord| {
-        if is_challenge(id) { record.fewest_inputs.is_some() } else { record.is_finished() }
-    };
-    study.lesson_progress.get(id).is_some_and(is_done)
-}
-
-fn is_challenge(id: &str) -> bool {
-    CHALLENGES.iter().any(|entry| entry.id == id)
-}
-
 fn lesson_item(scene: Scene, study: &StudyState, entry: &CatalogueEntry) -> ItemVm {
-    let CatalogueEntry { id, minutes, .. } = entry;
-    let (title, watch) = (entry.title(scene.locale), entry.watch(scene.locale));
-    let record = study.lesson_progress.get(id);
-    let done = is_done(study, id);
-    let note = match record {
-        Some(LessonRecord { fewest_inputs: Some(inputs), .. }) if is_challenge(id) => {
-            scene.fill(keys::LIBRARY_REACHED, args![inputs])
-        }
-        _ if done => watch.to_owned(),
-        Some(LessonRecord { furthest_card: at @ 1.., card_count: all, .. }) if at < all => {
-            scene.fill(keys::LESSON_STEP, args![at, all])
-        }
-        _ => scene.fill(keys::LESSON_MINUTES, args![minutes]),
+    let progress = &study.lesson_progress;
+    let is_challenge = CHALLENGES.iter().any(|it| it.id == entry.id);
+    let done = progress.is_done(entry);
+    let note = match progress.get(entry.id).and_then(|record| record.fewest_inputs) {
+        Some(inputs) if is_challenge => scene.fill(keys::LIBRARY_REACHED, args![inputs]),
+        _ if done => entry.watch(scene.locale).to_owned(),
+        _ => unfinished_note(scene, study, entry, &Part::whole(entry)),
     };
-    ItemVm { id: (*id).to_owned(), title: title.to_owned(), note, done }
+    ItemVm { id: entry.id.to_owned(), title: entry.title(scene.locale).to_owned(), note, done }
+}
+
+/// Returns the card that the learner has reached, or else the duration of the lesson.
+fn unfinished_note(
+    scene: Scene,
+    study: &StudyState,
+    entry: &CatalogueEntry,
+    part: &Part,
+) -> String {
+    let reading = study.lesson_progress.reading(part);
+    if reading.is_under_way() {
+        scene.fill(keys::LESSON_STEP, args![at = reading.card, all = reading.card_count])
+    } else {
+        scene.fill(keys::LESSON_MINUTES, args![minutes = entry.minutes])
+    }
 }
 
 fn scenario_item(scene: Scene, id: &str) -> ItemVm {

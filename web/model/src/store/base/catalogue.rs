@@ -18,14 +18,6 @@ pub struct CatalogueEntry {
 }
 
 impl CatalogueEntry {
-    /// Returns the names of the questions that a path step shows.
-    pub(crate) fn questions(&self, step: &PathStep) -> impl Iterator<Item = &'static str> + use<> {
-        let names = Vec::from_iter(self.cards.iter().map(|(name, _)| *name));
-        let shown = step.shown_cards(self.id, &names);
-        let cards = self.cards.iter().zip(shown.unwrap_or(vec![true; names.len()]));
-        cards.filter_map(|((name, asks), is_shown)| (*asks && is_shown).then_some(*name))
-    }
-
     /// Returns the title in `locale`, or else in English.
     pub fn title(&self, locale: Locale) -> &'static str {
         lesson_text(locale, &format!("lesson_title.{}", self.id)).unwrap_or(self.id)

@@ -8,7 +8,8 @@ use crate::store::base::pending::PendingStart;
 use crate::store::run::player::Player;
 use crate::store::run::setup::origin::PathSpan;
 use crate::store::study::StudyState;
-use crate::store::study::path::{PathPosition, names, next_step};
+use crate::store::study::part::Part;
+use crate::store::study::path::{PathPosition, attempt, names, next_step};
 use activity::path::{PathStep, is_script_url};
 use activity::{Coursework, ResultLink};
 use narration::format::Depth;
@@ -41,7 +42,7 @@ pub(in crate::store) struct Paths<'a> {
 
 impl Paths<'_> {
     /// Opens the step of a path with this index. With `None`, a built-in path continues at its
-    /// first unfinished step. In any other case without a valid index, the first step opens. Does
+    /// [`next_step`]. In any other case without a valid index, the first step opens. Does
     /// nothing if the path is invalid.
     #[must_use]
     pub(in crate::store) fn open(
@@ -59,13 +60,13 @@ impl Paths<'_> {
             _ => step_index,
         };
         let opened_index = next.filter(|at| *at < steps.len()).unwrap_or(0);
-        if is_built_in {
-            let cards =
-                progress.get(&steps[opened_index].target).map(|record| record.furthest_card);
-            let is_resuming = step_index.is_none() && steps[opened_index].cards.is_empty();
-            if let Some(pending) = self.pending.as_mut().filter(|_| is_resuming) {
-                pending.start = cards.map(Start::Step);
-            }
+        if is_built_in
+            && step_index.is_none()
+            && let Some(pending) = self.pending.as_mut()
+            && let Some(part) = Part::of_step(&steps[opened_index])
+        {
+            let card = progress.card_to_resume(&part, attempt(progress, path));
+            pending.start = card.map(|card| Start::Step(card + 1));
         }
         self.study.path_position =
             Some(PathPosition { path: path.to_owned(), step_index: opened_index, card: None });

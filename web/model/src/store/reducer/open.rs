@@ -20,9 +20,9 @@ use crate::store::base::scenarios::{
 };
 use crate::store::run::RunState;
 use crate::store::run::setup::{MAX_SCRIPT_BYTES, MAX_TRACE_BYTES, Setup, Source};
+use crate::store::storage::backup::is_export;
 use crate::store::storage::saved_script;
 use crate::store::study::OpenActivity;
-use crate::store::study::lesson_progress::is_progress_file;
 use crate::tenths::Tenths;
 use activity::ResultLink;
 use course::link::Link;
@@ -72,7 +72,8 @@ impl Store {
             Run::Fork => {
                 self.player().fork();
             }
-            Run::SavedWorkLoaded(runs, progress) => {
+            Run::SavedWorkLoaded { runs, progress, has_items } => {
+                self.study.has_stored_items = has_items;
                 self.study.take_stored_progress(progress);
                 self.saved_runs = runs;
             }
@@ -89,10 +90,11 @@ impl Store {
             Run::ScriptText(text) => self.view.script.edit(text),
             Run::CopyRunToScript => self.view.script.replace(self.run.to_script()),
             Run::RestoreScriptText => self.view.script.restore(),
-            Run::ScriptLoaded { text, open_now } if !open_now && is_progress_file(&text) => {
+            Run::ScriptLoaded { text, open_now } if !open_now && is_export(&text) => {
                 self.import_work(&text);
             }
             Run::ScriptLoaded { text, open_now } => self.on_script_loaded(text, open_now),
+            Run::ImportWork(text) => self.import_work(&text),
             Run::FileUnreadable(error) => self.report_file_error(error),
             Run::OpenSource(url) => self.effects.push(Effect::FetchSource(url)),
             Run::SourceMissing(url) => {

@@ -6,10 +6,10 @@ use crate::i18n::{args, keys};
 use crate::store::Store;
 use crate::store::base::notice::{NoticeKind, Offer};
 use crate::store::storage::Storage;
-use crate::store::storage::backup::{self, Backup};
+use crate::store::storage::backup::{self, Backup, ImportError};
 
 impl Store {
-    /// Returns the text of a file with the lesson progress, the saved runs and the lectures.
+    /// Returns the text of a file with all of the user's work.
     pub fn export_work(&self, storage: &impl Storage) -> String {
         backup::export(storage, self.work(), &self.lectures)
     }
@@ -18,15 +18,18 @@ impl Store {
     pub(super) fn import_work(&mut self, file: &str) {
         // Close the library, which would hide the notice.
         self.view.panel = None;
-        let Backup { progress, documents, skipped } = Backup::parse(file);
         let notices = &mut self.view.notices;
-        if progress.is_empty() && documents.is_empty() {
-            return notices.report(
-                NoticeKind::UnreadableFile,
-                keys::NOTICE_NO_PROGRESS,
-                Vec::new(),
-            );
-        }
+        let Backup { progress, documents, skipped } = match Backup::parse(file) {
+            Ok(backup) => backup,
+            Err(error) => {
+                let key = match error {
+                    ImportError::NotAnExport => keys::NOTICE_NOT_AN_EXPORT,
+                    ImportError::CutOff => keys::NOTICE_EXPORT_CUT_OFF,
+                    ImportError::NoWork => keys::NOTICE_NO_PROGRESS,
+                };
+                return notices.report(NoticeKind::UnreadableFile, key, Vec::new());
+            }
+        };
         self.study.lesson_progress.merge(&progress);
         if !documents.is_empty() {
             self.effects.extend([Effect::Import(documents), Effect::LoadSavedWork]);
@@ -60,6 +63,7 @@ impl Store {
             Deletion::Progress => {
                 self.study.lesson_progress.reset();
                 self.saved_runs.clear();
+                self.study.has_stored_items = false;
                 self.effects.push(Effect::DeleteSavedWork);
             }
             // Loading first saves the current run, which might fit now.

@@ -4,6 +4,7 @@ use crate::action::{Command, Direction, Predict, Run, StartAction, Study};
 use crate::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
+use crate::store::base::catalogue;
 use crate::store::base::notice::Offer;
 use crate::store::base::options::Start;
 use crate::store::base::pending::PendingStart;
@@ -47,6 +48,7 @@ impl Store {
             Study::Translated { id, tag, text } => self.study.add_translation(&id, tag, &text),
             Study::StartAgain => self.start_again(),
             Study::ShowResult => self.show_result(),
+            Study::ShowOpenQuestion => self.show_open_question(),
             // Other tabs' answers are shown only after the next action, because that action would
             // dismiss a notice shown now.
             Study::ProgressLoaded(stored) => self.study.take_stored_progress(stored),
@@ -122,6 +124,23 @@ impl Store {
                 self.forward(request);
             }
             None => self.lessons().show_card(last_card),
+        }
+    }
+
+    /// Shows the first question without an answer, in the open lesson or else on its path.
+    fn show_open_question(&mut self) {
+        let (Some(lesson), attempt) = (&self.study.lesson, self.study.current_attempt()) else {
+            return;
+        };
+        if let Some(card) = lesson.part().first_open_question(attempt) {
+            return self.lessons().show_card(card);
+        }
+        if let Some(position) = lesson.path_position.clone()
+            && let Ok(steps) = catalogue::path_steps(&position.path)
+            && let Some((step, card)) = path::first_open_question(attempt, &steps)
+        {
+            let request = self.paths().return_to_step(&position.path, step, card);
+            self.forward(request);
         }
     }
 

@@ -150,7 +150,7 @@ fn runs_leave_room_for_the_progress() {
     assert_eq!(tab.problems, [SaveProblem::RunNotSaved]);
     assert_eq!(browser.local.keys(), [""; 0]);
     tab.go(&format!("lesson={LESSON}"), Arrival::Link);
-    assert!(progress::load(&browser.local).get(LESSON).is_some());
+    assert!(progress::text(&browser.local).contains(LESSON));
 }
 
 #[test]
@@ -300,7 +300,7 @@ fn the_library_loads_and_deletes_the_progress_of_all_tabs() {
     let (browser, mut tab) = browser_with_runs(1);
     browser.open(&format!("lesson={LESSON}"));
     tab.act(View::Open(Panel::Library));
-    assert!(tab.store.study.lesson_progress.get(LESSON).is_some());
+    assert!(tab.store.study.lesson_progress.serialize().contains(LESSON));
     (0..2).for_each(|_| tab.act(Study::Delete(Deletion::Progress)));
     tab.autosave();
     assert!(progress::load(&browser.local).is_empty() && browser.local.runs().is_empty());
@@ -308,14 +308,12 @@ fn the_library_loads_and_deletes_the_progress_of_all_tabs() {
 
 #[test]
 fn exported_progress_is_merged_into_the_stored_progress() {
-    let mut exported = LessonProgress::default();
-    exported.record_card("02-an-election", 12, 12);
-    exported.record_answer("02-an-election", "first", true);
-    let file = exported.serialize();
+    let file = "raftglass-learned 1\n02-an-election 12/12 first=right -\n".to_owned();
+    let exported = LessonProgress::parse(&file);
     for (file, notice) in [
         (file.clone(), keys::NOTICE_IMPORTED),
         (file.replace('\n', " \r\n\r\n"), keys::NOTICE_IMPORTED),
-        (format!("{file}03-a-split-vote 4/"), keys::NOTICE_IMPORTED_PARTLY),
+        (format!("{file}03-a-split-vote 4/\n"), keys::NOTICE_IMPORTED_PARTLY),
     ] {
         let browser = Browser::default();
         let mut tab = browser.open(&format!("lesson={LESSON}"));

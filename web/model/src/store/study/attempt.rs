@@ -73,11 +73,19 @@ impl Lesson {
     }
 
     /// Returns whether the lesson is at its last card, and no other lesson follows on its path.
-    pub(crate) fn is_at_end_of_activity(&self) -> bool {
+    pub(crate) fn is_on_last_card_of_activity(&self) -> bool {
         let has_later_lesson = |it: &PathPosition| it.last_lesson_step() > Some(it.step_index);
         self.is_on_last_card()
             && !self.has_open_question()
             && !self.path_position.as_ref().is_some_and(has_later_lesson)
+    }
+
+    /// Returns whether the card shows the result, which it does once every question is answered.
+    pub(crate) fn is_at_end_of_activity(&self) -> bool {
+        // An earlier release could finish an attempt without all answers.
+        let has_result = |it: &Attempt| it.is_complete || self.open_questions(it) == 0;
+        self.is_on_last_card_of_activity()
+            && self.attempt.as_ref().is_none_or(|open| has_result(&open.attempt))
     }
 
     /// Returns a link that contains the lesson's files, unless the lesson is built in.
@@ -109,7 +117,10 @@ impl Lesson {
         }
         open.attempt.step = self.step_index();
         open.attempt.card.clone_from(&self.anchor().name);
-        if !open.attempt.is_complete && self.is_at_end_of_activity() {
+        if !open.attempt.is_complete
+            && self.is_on_last_card_of_activity()
+            && self.open_questions(&open.attempt) == 0
+        {
             open.attempt.is_complete = true;
             // Without questions, reaching the end is the result.
             if result::questions(&open.attempt, self).is_empty() {
@@ -297,6 +308,8 @@ impl Attempts<'_> {
         if has_changed {
             let answers = open.attempt.answers().to_vec();
             lesson.restore_answers(&answers);
+            // Those answers might be the last ones that were missing.
+            self.update();
         }
         has_changed
     }

@@ -1,12 +1,14 @@
 //! The learner's progress and its storage format.
 //!
-//! For each lesson and challenge it records the furthest card, which questions were answered
-//! correctly on the first try, and how many inputs it took to reach the goal. It also has the
-//! attempts at each lesson, path and practice set, and the link to each solved challenge.
+//! It has the cards that were shown, the attempts at each lesson, path and practice set with their
+//! first answers, and the solutions of challenges. Ticks and scores both come from these.
 mod attempts;
+mod reading;
+#[cfg(test)]
+mod tests;
 
 use crate::store::run::task::GoalResult;
-use activity::{Attempt, Coursework};
+use activity::{Attempt, Coursework, fields};
 use attempts::{AttemptList, parse_attempt};
 use course::legacy_names;
 use litemap::LiteMap;
@@ -16,28 +18,26 @@ use std::collections::BTreeSet;
 const HEADER: &str = "raftglass-learned 1";
 /// The prefix of the stored line with the number of resets.
 const RESETS_PREFIX: &str = "resets=";
+/// The name of the stored field with a lesson's ID and the cards that were shown.
+const SHOWN_FIELD: &str = "cards";
 
-/// Returns whether `text` is an exported progress file of any version.
-pub(crate) fn is_progress_file(text: &str) -> bool {
-    text.trim_start().starts_with("raftglass-learned ")
-}
-
-/// The progress in one lesson or challenge.
+/// A finished lesson or excerpt, or a solved challenge. Earlier releases also recorded unfinished
+/// lessons, paths and answers in this form.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LessonRecord {
     /// The one-based number of the furthest card that was shown.
     pub furthest_card: usize,
     /// The number of cards that the lesson had then.
     pub card_count: usize,
-    /// Whether the first answer was right, by card name.
+    /// Whether the first answer in an earlier release was right, by card name.
     pub answers: LiteMap<String, bool>,
-    /// The fewest inputs with which the goal was reached, or `None` if it has not been reached.
+    /// The fewest inputs with which the challenge was solved. For a lesson, an earlier release has
+    /// set it, and has given the lesson its tick.
     pub fewest_inputs: Option<usize>,
 }
 
 impl LessonRecord {
-    /// Returns whether the goal was reached or the last card was shown.
-    pub(crate) fn is_finished(&self) -> bool {
+    fn is_finished(&self) -> bool {
         self.fewest_inputs.is_some() || self.saw_all_cards()
     }
 
@@ -72,9 +72,11 @@ pub struct Solution {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LessonProgress {
     records: LiteMap<String, LessonRecord>,
+    /// The names of the cards that were shown, by the lesson's ID.
+    shown_cards: LiteMap<String, BTreeSet<String>>,
     attempts: AttemptList,
-    /// The solution with the fewest inputs, by the challenge's ID and seed.
-    solutions: LiteMap<(String, u64), Solution>,
+    /// The solutions in their order, by the challenge's ID and seed.
+    solutions: LiteMap<(String, u64), Vec<Solution>>,
     /// How often the user has reset the progress in this browser. A tab's copy with a lower count
     /// than the stored one is deleted work.
     resets: u64,
@@ -83,7 +85,7 @@ pub struct LessonProgress {
 }
 
 impl LessonProgress {
-    /// Returns the progress in a lesson, or `None` if it was never opened.
+    /// Returns the record with this ID, if there is one.
     pub fn get(&self, id: &str) -> Option<&LessonRecord> {
         self.records.get(id)
     }
@@ -106,52 +108,36 @@ impl LessonProgress {
         let has_work = |record: &LessonRecord| {
             record.furthest_card > 1 || !record.answers.is_empty() || record.fewest_inputs.is_some()
         };
-        !self.attempts.is_empty() || self.records.values().any(has_work)
+        !self.attempts.is_empty()
+            || self.shown_cards.values().any(|names| names.len() > 1)
+            || self.records.values().any(has_work)
     }
 
-    /// Records that the one-based `card` was shown. A lesson that was read to the end stays
-    /// finished if it later gains cards.
-    pub(crate) fn record_card(&mut self, id: &str, card: usize, card_count: usize) {
-        let record = self.records.entry(id.to_owned()).or_default();
-        let furthest = if record.saw_all_cards() {
-            card_count
-        } else {
-            record.furthest_card.min(card_count - 1).max(card)
-        };
-        record.furthest_card = furthest;
-        record.card_count = card_count;
+    /// Returns the learner's solutions of the challenge `id` with this seed, the best one first.
+    pub(crate) fn solutions(&self, id: &str, seed: u64) -> &[Solution] {
+        self.solutions.get(&(id.to_owned(), seed)).map_or(&[], Vec::as_slice)
     }
 
-    /// Records whether an answer was right. Only the first answer to a question counts.
-    pub(crate) fn record_answer(&mut self, id: &str, question: &str, right: bool) {
-        let record = self.records.entry(id.to_owned()).or_default();
-        record.answers.entry(question.to_owned()).or_insert(right);
-    }
-
-    /// Records that the goal was reached. Only the attempt with the fewest inputs counts.
-    pub(crate) fn record_goal(&mut self, id: &str, inputs: usize) {
-        let record = self.records.entry(id.to_owned()).or_default();
-        record.fewest_inputs =
-            Some(record.fewest_inputs.map_or(inputs, |before| before.min(inputs)));
-    }
-
-    /// Returns the learner's best solution of the challenge `id` with this seed.
-    pub(crate) fn solution(&self, id: &str, seed: u64) -> Option<&Solution> {
-        self.solutions.get(&(id.to_owned(), seed))
-    }
-
-    /// Records the result of a challenge, if it has a link to hand in.
+    /// Records that a challenge is solved, and its link to hand in, if it has one.
     pub(crate) fn record_solution(&mut self, id: &str, seed: u64, result: &GoalResult) {
+        let inputs = result.inputs;
+        let solved = LessonRecord { fewest_inputs: Some(inputs), ..LessonRecord::default() };
+        self.records.entry(id.to_owned()).or_default().merge(&solved);
         if let Some(link) = result.link.clone() {
-            let inputs = result.inputs;
-            self.keep_better_solution((id.to_owned(), seed), Solution { inputs, link });
+            self.add_solution((id.to_owned(), seed), Solution { inputs, link });
         }
     }
 
-    fn keep_better_solution(&mut self, challenge: (String, u64), new: Solution) {
-        if self.solutions.get(&challenge).is_none_or(|known| new < *known) {
-            self.solutions.insert(challenge, new);
+    fn add_solution(&mut self, challenge: (String, u64), new: Solution) {
+        let known = self.solutions.entry(challenge).or_default();
+        if let Err(at) = known.binary_search(&new) {
+            known.insert(at, new);
         }
+    }
+
+    /// Returns whether any attempt has an answer to the question on a card.
+    pub(super) fn is_answered(&self, lesson: &str, card: &str) -> bool {
+        self.attempts.all().any(|attempt| attempt.answer(lesson, card).is_some())
     }
 
     /// Returns the current attempt at a lesson, a path or a practice set.
@@ -174,15 +160,23 @@ impl LessonProgress {
     pub(crate) fn merge_copy(&mut self, copy: &LessonProgress) {
         if copy.resets >= self.resets {
             self.resets = copy.resets;
-            self.merge(copy);
+            self.attempts.add_copy(&copy.attempts);
+            self.merge_all_but_attempts(copy);
         }
     }
 
-    /// Merges in other progress, such as that from an imported file.
-    pub fn merge(&mut self, other: &LessonProgress) {
-        self.attempts.add_all(&other.attempts);
-        for (challenge, solution) in &other.solutions {
-            self.keep_better_solution(challenge.clone(), solution.clone());
+    /// Merges in the progress from an imported file.
+    pub fn merge(&mut self, imported: &LessonProgress) {
+        self.attempts.add_imported(&imported.attempts);
+        self.merge_all_but_attempts(imported);
+    }
+
+    fn merge_all_but_attempts(&mut self, other: &LessonProgress) {
+        for (challenge, solution) in other.all_solutions() {
+            self.add_solution(challenge.clone(), solution.clone());
+        }
+        for (id, names) in &other.shown_cards {
+            self.shown_cards.entry(id.clone()).or_default().extend(names.iter().cloned());
         }
         for (id, record) in &other.records {
             self.records.entry(id.clone()).or_default().merge(record);
@@ -190,12 +184,22 @@ impl LessonProgress {
         self.unknown_lines.extend(other.unknown_lines.iter().cloned());
     }
 
-    /// Serializes the progress, one line per lesson, attempt and solution.
+    fn all_solutions(&self) -> impl Iterator<Item = (&(String, u64), &Solution)> {
+        self.solutions.iter().flat_map(|(challenge, all)| all.iter().map(move |it| (challenge, it)))
+    }
+
+    /// Returns the text to store.
     pub fn serialize(&self) -> String {
-        let records = self.records.iter().map(|(id, record)| format_record(id, record));
-        let lines = std::iter::once(HEADER.to_owned()).chain(records);
+        format!("{HEADER}\n{}", self.lines())
+    }
+
+    /// Returns the stored text without its header: one line per record, lesson, attempt and
+    /// solution.
+    pub(in crate::store) fn lines(&self) -> String {
+        let lines = self.records.iter().map(|(id, record)| format_record(id, record));
+        let lines = lines.chain(self.shown_cards.iter().map(format_shown_cards));
         let lines = lines.chain(self.attempts.lines());
-        let lines = lines.chain(self.solutions.iter().map(format_solution));
+        let lines = lines.chain(self.all_solutions().map(format_solution));
         let lines =
             lines.chain((self.resets > 0).then(|| format!("{RESETS_PREFIX}{}", self.resets)));
         let lines = lines.chain(self.unknown_lines.iter().cloned());
@@ -211,12 +215,15 @@ impl LessonProgress {
                 progress.resets = resets;
                 continue;
             }
-            if let Some(attempt) = parse_attempt(stored) {
-                progress.record_attempt(&attempt);
+            if progress.attempts.read_line(stored) {
+                continue;
+            }
+            if let Some((id, names)) = parse_shown_cards(stored) {
+                progress.shown_cards.entry(id).or_default().extend(names);
                 continue;
             }
             if let Some((challenge, solution)) = parse_solution(stored) {
-                progress.keep_better_solution(challenge, solution);
+                progress.add_solution(challenge, solution);
                 continue;
             }
             let parsed = parse_record(stored);
@@ -234,14 +241,13 @@ impl LessonProgress {
         progress
     }
 
-    /// Parses an exported file, which an editor or a mail program may have changed. Returns the
-    /// progress and the number of lines that are not a record. Those lines are left out.
-    pub fn import(text: &str) -> (Self, usize) {
-        let lines = text.lines().map(str::trim_end);
-        let lines = lines.filter(|line| !line.is_empty() && !is_progress_file(line));
-        let (records, others): (Vec<_>, Vec<_>) = lines.partition(|line| {
+    /// Parses the lines of an exported file. Returns the progress and the number of lines that are
+    /// not a record. Those lines are left out.
+    pub(in crate::store) fn import(lines: Vec<&str>) -> (Self, usize) {
+        let (records, others): (Vec<_>, Vec<_>) = lines.into_iter().partition(|line| {
             parse_record(line).is_some()
                 || parse_attempt(line).is_some()
+                || parse_shown_cards(line).is_some()
                 || parse_solution(line).is_some()
                 || parse_resets(line).is_some()
         });
@@ -251,6 +257,19 @@ impl LessonProgress {
 
 fn parse_resets(line: &str) -> Option<u64> {
     line.strip_prefix(RESETS_PREFIX)?.parse().ok()
+}
+
+/// Formats a line such as `cards=01-a:one-log:start`.
+fn format_shown_cards((id, names): (&String, &BTreeSet<String>)) -> String {
+    let parts = Vec::from_iter(std::iter::once(id).chain(names).map(String::as_str));
+    let mut line = String::new();
+    fields::push(&mut line, SHOWN_FIELD, &parts);
+    line
+}
+
+fn parse_shown_cards(line: &str) -> Option<(String, impl Iterator<Item = String>)> {
+    let mut parts = fields::all(line, SHOWN_FIELD).next()?.into_iter();
+    Some((parts.next()?, parts))
 }
 
 /// Formats a line such as `solved=4711 2 #r1.… 01-two-leaders`. The ID can contain spaces.
@@ -295,82 +314,4 @@ fn parse_record(line: &str) -> Option<(&str, LessonRecord)> {
         fewest_inputs: inputs.parse().ok(),
     };
     Some((id, record))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn example() -> LessonProgress {
-        let mut progress = LessonProgress::default();
-        progress.record_card("01-a", 3, 10);
-        progress.record_card("01-a", 2, 10);
-        progress.record_answer("01-a", "who", false);
-        progress.record_answer("01-a", "who", true);
-        progress.record_answer("01-a", "why", true);
-        progress.record_goal("02-b", 7);
-        progress.record_goal("02-b", 5);
-        progress.record_goal("02-b", 9);
-        progress
-    }
-
-    #[test]
-    fn the_furthest_card_the_first_answer_and_the_fewest_inputs_count() {
-        let progress = example();
-        let first = progress.get("01-a").expect("the lesson has a record");
-        assert_eq!((first.furthest_card, first.card_count), (3, 10));
-        assert!(!first.answers[&"who".to_owned()]);
-        assert_eq!(progress.get("02-b").expect("the lesson has a record").fewest_inputs, Some(5));
-    }
-
-    #[test]
-    fn progress_round_trips_and_keeps_unknown_lines() {
-        let progress = example();
-        assert_eq!(LessonProgress::parse(&progress.serialize()), progress);
-        let foreign = "01-a 3/ten - -\n02-b 1/2 - 4 7s\n{}\nnonsense\n";
-        let mut parsed = LessonProgress::parse(&format!("{HEADER}\n{foreign}"));
-        assert_eq!(parsed.get("01-a"), None);
-        assert_eq!(parsed.get("02-b").expect("the lesson has a record").fewest_inputs, Some(4));
-        parsed.record_card("03-c", 1, 9);
-        parsed.record_goal("02-b", 3);
-        let written = parsed.serialize();
-        assert!(foreign.lines().all(|line| written.contains(line)));
-        let again = LessonProgress::parse(&written);
-        assert_eq!(again.get("02-b").expect("the lesson has a record").fewest_inputs, Some(3));
-        for cut in 0..progress.serialize().len() {
-            drop(LessonProgress::parse(&progress.serialize()[..cut]));
-        }
-    }
-
-    #[test]
-    fn the_progress_in_a_folder_with_spaces_in_its_name_round_trips() {
-        let mut progress = LessonProgress::default();
-        progress.record_card("Week 3 quiz", 2, 5);
-        assert_eq!(LessonProgress::parse(&progress.serialize()), progress);
-    }
-
-    #[test]
-    fn a_finished_lesson_stays_finished_when_its_cards_change() {
-        for (cards, is_finished) in [((10, 10), true), ((9, 10), false)] {
-            for card_count in [8, 12] {
-                let mut progress = LessonProgress::default();
-                progress.record_card("01-a", cards.0, cards.1);
-                progress.record_card("01-a", 1, card_count);
-                let record = progress.get("01-a").expect("the lesson has a record");
-                assert_eq!(record.is_finished(), is_finished, "{cards:?}, then {card_count}");
-            }
-        }
-    }
-
-    #[test]
-    fn merging_keeps_the_progress_of_both_tabs() {
-        let (mut first, mut second) = (example(), example());
-        first.record_card("01-a", 10, 10);
-        second.record_card("01-a", 4, 10);
-        second.record_answer("03-c", "why", true);
-        first.merge(&second);
-        let record = first.get("01-a").expect("the lesson has a record");
-        assert!(record.is_finished() && !record.answers[&"who".to_owned()]);
-        assert!(first.get("03-c").is_some());
-    }
 }

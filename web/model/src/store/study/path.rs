@@ -3,9 +3,11 @@
 mod tests;
 
 use super::StudyState;
-use super::lesson_progress::{LessonProgress, LessonRecord};
+use super::lesson_progress::LessonProgress;
+use super::part::Part;
 use crate::store::base::catalogue;
 pub use activity::path::{PathStep, lectures, names, split_query};
+use activity::{Attempt, Coursework};
 
 /// A position on a path: a step and a card within it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,15 +25,10 @@ impl PathPosition {
         catalogue::path_steps(&self.path).ok()?.into_iter().nth(self.step_index)
     }
 
-    /// Returns whether the path is one of those in the library.
-    pub(super) fn is_built_in(&self) -> bool {
-        names().any(|name| name == self.path)
-    }
-
-    /// Records in `progress` that this step was opened.
-    pub(super) fn record(&self, progress: &mut LessonProgress) {
-        let count = catalogue::path_steps(&self.path).map_or(1, |steps| steps.len());
-        progress.record_card(&record_name(&self.path), self.step_index + 1, count);
+    /// Returns whether the path's last step is a built-in lesson with questions.
+    pub(crate) fn ends_with_questions(&self) -> bool {
+        let last = catalogue::path_steps(&self.path).unwrap_or_default().pop();
+        last.and_then(|step| Part::of_step(&step)).is_some_and(|it| it.questions().count() > 0)
     }
 
     /// Returns the index of the path's last step that is not a script.
@@ -41,13 +38,43 @@ impl PathPosition {
     }
 }
 
-/// Returns the index of the step at which a learner continues, which is the first unfinished one.
+/// Returns the learner's current attempt at a path.
+pub(crate) fn attempt<'a>(progress: &'a LessonProgress, path: &str) -> Option<&'a Attempt> {
+    progress.attempt(&Coursework::Path(path.to_owned()))
+}
+
+/// Returns the index of the step at which a learner continues a built-in path. That is the first
+/// one that is unfinished, or that has a question which the path has yet to ask. After those, an
+/// unfinished attempt continues at the last step, which has the result.
 pub(crate) fn next_step(
     progress: &LessonProgress,
     path: &str,
     steps: &[PathStep],
 ) -> Option<usize> {
-    (0..steps.len()).find(|at| !is_step_finished(progress, path, *at, &steps[*at]))
+    let attempt = attempt(progress, path);
+    // The answers from releases without attempts cannot be graded. The path asks those questions
+    // last, so that the learner first goes on where that release left off.
+    let is_asked_now = |part: Part| {
+        let open = part.first_open_question(attempt);
+        open.is_some_and(|at| progress.is_answered(part.lesson(), part.cards[at].name))
+    };
+    let is_due = |at: &usize| {
+        !is_step_finished(progress, path, *at, &steps[*at])
+            || Part::of_step(&steps[*at]).is_some_and(is_asked_now)
+    };
+    let result = || attempt.filter(|it| !it.is_complete).and(steps.len().checked_sub(1));
+    let question = || Some(first_open_question(attempt, steps)?.0);
+    (0..steps.len()).find(is_due).or_else(question).or_else(result)
+}
+
+/// Returns the indexes of the step and the card with the first question of a built-in lesson that
+/// has no answer in `attempt`.
+pub(in crate::store) fn first_open_question(
+    attempt: Option<&Attempt>,
+    steps: &[PathStep],
+) -> Option<(usize, usize)> {
+    let mut steps = steps.iter().enumerate();
+    steps.find_map(|(at, step)| Some((at, Part::of_step(step)?.first_open_question(attempt)?)))
 }
 
 /// Returns whether the learner has finished the lesson or the excerpt of a built-in path's step.
@@ -57,25 +84,26 @@ pub(crate) fn is_step_finished(
     index: usize,
     step: &PathStep,
 ) -> bool {
-    let is_finished = |name: &str| progress.get(name).is_some_and(LessonRecord::is_finished);
+    let Some(part) = Part::of_step(step) else {
+        return false;
+    };
     // Of an excerpt, earlier releases recorded only the answers, and that the learner had gone on.
     let was_worked_through = || {
-        let (record, lesson) = (progress.get(&step.target)?, catalogue::lesson(&step.target)?);
         let has_gone_on = progress.get(&record_name(path))?.furthest_card > index + 1;
-        Some(has_gone_on && lesson.questions(step).all(|card| record.answers.contains_key(card)))
+        let answers = &progress.get(&step.target)?.answers;
+        Some(has_gone_on && part.questions().all(|card| answers.contains_key(card)))
     };
-    let is_excerpt_finished =
-        || is_finished(&excerpt_name(step)) || was_worked_through() == Some(true);
-    is_finished(&step.target) || !step.cards.is_empty() && is_excerpt_finished()
+    progress.reading(&part).is_finished
+        || !step.cards.is_empty() && was_worked_through() == Some(true)
 }
 
-/// Returns the ID under which the excerpt of a path's step is recorded in the lesson progress.
-pub(super) fn excerpt_name(step: &PathStep) -> String {
-    format!("excerpt-{step}")
+/// Returns whether the learner has begun a path.
+pub(crate) fn is_started(progress: &LessonProgress, path: &str) -> bool {
+    attempt(progress, path).is_some() || progress.get(&record_name(path)).is_some()
 }
 
-/// Returns the ID under which a path is recorded in the lesson progress.
-pub(crate) fn record_name(path: &str) -> String {
+/// Returns the ID under which earlier releases recorded the furthest step of a path.
+fn record_name(path: &str) -> String {
     format!("path-{path}")
 }
 

@@ -11,6 +11,7 @@ use crate::store::inspector::follow::follow_target;
 use crate::store::screen::Screen;
 use crate::store::storage::saved_run::SavedRun;
 use crate::store::study::StudyState;
+use crate::store::study::part::Part;
 use crate::view_model::Scene;
 use crate::view_model::learn;
 use ::script::library::DEFAULT_NODES;
@@ -243,17 +244,16 @@ fn links(
 
 /// Returns the link to the first lesson or to the one that the learner should continue with.
 fn lesson_link(scene: Scene, study: &StudyState) -> StartLinkVm {
-    let (path, next) = learn::next_lesson(study);
+    let (path, step) = learn::next_lesson(study);
+    let next = step.as_ref().and_then(|step| catalogue::lesson(&step.target));
     let (id, minutes) = next.map_or(("", 0), |entry| (entry.id, entry.minutes));
     let title = catalogue::title(id, scene.locale).unwrap_or_default();
     let progress = &study.lesson_progress;
-    let (label, details) = match progress.get(id) {
-        Some(record) if record.furthest_card < record.card_count => (
+    let part = step.as_ref().and_then(Part::of_step);
+    let (label, details) = match part.map(|part| progress.reading(&part)) {
+        Some(reading) if reading.is_under_way() => (
             scene.fill(keys::WELCOME_GO_ON, args![title]),
-            Some(scene.fill(
-                keys::LESSON_STEP,
-                args![at = record.furthest_card, all = record.card_count],
-            )),
+            Some(scene.fill(keys::LESSON_STEP, args![at = reading.card, all = reading.card_count])),
         ),
         _ if progress.is_empty() => (scene.text(keys::WELCOME_LEARN), None),
         _ => (

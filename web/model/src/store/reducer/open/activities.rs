@@ -110,9 +110,6 @@ impl Store {
                 None => unusable_seed = Some(seed),
             }
         }
-        let record = self.study.lesson_progress.get(&files.id);
-        let record = record.filter(|_| self.pending.is_none());
-        let progress = record.map(|record| (record.furthest_card, record.card_count));
         let previous = self.study.lesson.as_ref().and_then(|it| it.attempt.clone());
         let previous = previous.or_else(|| self.lectures.open.as_mut()?.attempt.take());
         if self.start_lesson(&files, unusable_seed) {
@@ -120,11 +117,11 @@ impl Store {
                 self.attempts().adopt_unnamed();
             }
             self.begin_attempt(previous);
+            if self.pending.is_none() {
+                self.lessons().resume();
+            }
         }
         self.finish_fetch();
-        if let Some((card, count)) = progress.filter(|(card, count)| *card > 1 && card < count) {
-            self.lessons().resume_at_card(card, count);
-        }
     }
 
     /// Starts a lesson from dropped files at its first card, and lists the problems that `raftglass

@@ -1,7 +1,9 @@
 //! Tests that one exported file holds all of a user's work, and that importing it loses nothing.
 use super::*;
 use crate::action::{Addition, EditedText, Lecture, SlideEdit, TextField};
-use crate::store::storage::lectures;
+use crate::i18n::Key;
+use crate::store::storage::{backup, lectures};
+use crate::view_model::learn::library;
 use cluster::prng::Prng;
 
 /// Returns a browser with lesson progress, two runs, and a lecture whose slide has this note.
@@ -61,14 +63,74 @@ fn an_export_has_the_work_that_did_not_fit_into_the_storage() {
     assert_eq!(lecture_texts(&new).len(), 1);
 }
 
+/// Imports a file, and checks that this shows one error and changes nothing.
+fn assert_refused(tab: &mut Tab, browser: &Browser, file: &[u8], error: Key) {
+    let before = (browser.local.contents(), tab.store.study.lesson_progress.clone());
+    tab.store.view.notices = Default::default();
+    let text = backup::decode(file.to_vec()).expect("the file is text");
+    tab.act(Run::ImportWork(text.clone()));
+    assert_eq!(tab.store.notice_keys(), [error], "{text}");
+    assert_eq!((browser.local.contents(), tab.store.study.lesson_progress.clone()), before);
+    assert_eq!(tab.store.view.panel, None);
+}
+
 #[test]
-fn an_import_that_does_not_fit_or_is_cut_off_says_so() {
+fn a_file_that_is_cut_off_or_no_export_is_refused() {
+    let (old, tab) = browser_with_work("备注");
+    let file = tab.store.export_work(&old.local);
+    let browser = Browser::default();
+    let mut tab = browser.open("");
+    for cut in "raftglass-learned ".len()..file.trim_end().len() {
+        assert_refused(&mut tab, &browser, &file.as_bytes()[..cut], keys::NOTICE_EXPORT_CUT_OFF);
+    }
+    for text in ["Dear diary,\n", "cluster nodes=3\n"] {
+        assert_refused(&mut tab, &browser, text.as_bytes(), keys::NOTICE_NOT_AN_EXPORT);
+    }
+}
+
+#[test]
+fn an_export_of_version_1_is_imported_unless_it_is_cut_within_a_line() {
+    let (old, tab) = browser_with_work("note");
+    let file = tab.store.export_work(&old.local).replacen(" 2\n", " 1\n", 1);
+    let file = file.strip_suffix("end\n").expect("the file has a last line");
+    let browser = Browser::default();
+    let mut tab = browser.open("");
+    for cut in
+        ("raftglass-learned ".len()..file.len()).filter(|at| file.as_bytes()[at - 1] != b'\n')
+    {
+        assert_refused(&mut tab, &browser, &file.as_bytes()[..cut], keys::NOTICE_EXPORT_CUT_OFF);
+    }
+    tab.act(Run::ImportWork(file.to_owned()));
+    assert_eq!(
+        (browser.local.runs(), lecture_texts(&browser)),
+        (old.local.runs(), lecture_texts(&old))
+    );
+}
+
+#[test]
+fn the_answers_to_an_exercise_are_exported_merged_and_reset() {
+    let key = format!("{}#exercise=2", puzzle::exercise::STORAGE_PREFIX);
+    let (here, there) = (Browser::default(), Browser::default());
+    there.local.set(&key, "first\nboth").unwrap();
+    let mut tab = there.open("");
+    tab.act(View::Open(Panel::Library));
+    assert!(library(tab.store.scene(), &tab.store.study, &[], "", false).can_export());
+    here.local.set(&key, "own\nboth").unwrap();
+    let file = tab.store.export_work(&there.local);
+    let foreign = file.replace("end\n", "item \"other-site\\nx\"\nend\n");
+
+    let mut tab = here.open("");
+    [file, foreign].into_iter().for_each(|file| tab.drop_file(file));
+    assert_eq!(here.local.get(&key).as_deref(), Some("own\nboth\nfirst"));
+    assert_eq!(here.local.get("other-site"), None);
+    (0..2).for_each(|_| tab.act(Study::Delete(Deletion::Progress)));
+    assert_eq!(here.local.get(&key), None);
+}
+
+#[test]
+fn an_import_that_does_not_fit_says_so() {
     let (old, tab) = browser_with_work("note");
     let file = tab.store.export_work(&old.local);
-    let mut tab = Browser::default().open("");
-    tab.drop_file(file[..file.len() - 3].to_owned());
-    assert_eq!(tab.store.notice_keys(), [keys::NOTICE_IMPORTED_PARTLY]);
-
     let small = Browser::default();
     small.local.limit(Some(RESERVED_CHARS));
     let mut tab = small.open("");

@@ -4,6 +4,7 @@ use crate::store::base::catalogue;
 use crate::store::run::RunState;
 use crate::store::study::StudyState;
 use crate::store::study::lesson::Lesson;
+use crate::store::study::part::Part;
 use crate::store::study::predict::Practice;
 use activity::{Attempt, ChallengeRun, Coursework};
 
@@ -51,9 +52,10 @@ impl Lesson {
         }
     }
 
-    /// Returns whether an attempt has an answer to every question of this lesson or its path.
-    pub(crate) fn is_answered_in(&self, attempt: &Attempt) -> bool {
-        questions(attempt, self).iter().all(|(id, card)| attempt.answer(id, card).is_some())
+    /// Counts the questions of this lesson or its path that have no answer in an attempt.
+    pub(crate) fn open_questions(&self, attempt: &Attempt) -> usize {
+        let questions = questions(attempt, self);
+        questions.iter().filter(|(id, card)| attempt.answer(id, card).is_none()).count()
     }
 
     /// Returns the URL fragment that records an attempt. It includes the files of a custom lesson
@@ -74,8 +76,8 @@ pub(super) fn questions<'a>(attempt: &'a Attempt, open: &'a Lesson) -> Vec<(&'a 
     let mut found = Vec::from_iter(open.question_names().map(|card| (open.id.as_str(), card)));
     if let Coursework::Path(path) = &attempt.subject {
         for step in catalogue::path_steps(path).unwrap_or_default() {
-            match catalogue::lesson(&step.target) {
-                Some(entry) => found.extend(entry.questions(&step).map(|card| (entry.id, card))),
+            match catalogue::lesson(&step.target).zip(Part::of_step(&step)) {
+                Some((entry, part)) => found.extend(part.questions().map(|card| (entry.id, card))),
                 None => {
                     let answers = attempt.answers().iter();
                     let own = answers.filter(|it| step.lesson_id() == Some(&it.lesson));

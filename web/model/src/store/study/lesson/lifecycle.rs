@@ -22,13 +22,16 @@ impl Lessons<'_> {
         self.show_card(0);
     }
 
-    /// Resumes at the one-based `card` from an earlier visit, and shows a notice with a button that
-    /// goes to the first card. Does nothing if the number of cards has changed since.
-    pub(in crate::store) fn resume_at_card(&mut self, card: usize, earlier_count: usize) {
-        let count = self.study.lesson.as_ref().map(Lesson::card_count);
-        if count == Some(earlier_count) {
-            self.show_card(card - 1);
-            offer_to_start_again(self.player.notices, card);
+    /// Continues the open lesson at the card that an earlier visit has reached, if any, and shows a
+    /// notice with a button that goes to the first card.
+    pub(in crate::store) fn resume(&mut self) {
+        let study = &*self.study;
+        let card = study.lesson.as_ref().and_then(|lesson| {
+            study.lesson_progress.card_to_resume(&lesson.part(), study.current_attempt())
+        });
+        if let Some(card) = card {
+            self.show_card(card);
+            offer_to_start_again(self.player.notices, card + 1);
         }
     }
 

@@ -1,73 +1,57 @@
-//! Records the learner's work on the open lesson in the progress.
+//! Records the learner's work on the open lesson in the progress. Its attempt has the answers.
 use super::Lesson;
 use crate::store::study::StudyState;
-use crate::store::study::lesson_progress::LessonProgress;
-use crate::store::study::path::{self, PathPosition};
+use crate::store::study::part::Part;
+use crate::store::study::path::PathPosition;
+use course::lesson::Kind;
 
 /// How far the learner is in a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Place {
     card_index: usize,
-    has_open_question: bool,
+    answer_count: usize,
 }
 
 impl StudyState {
-    /// Adds a newly shown card, a new answer and a newly reached goal to the progress.
-    pub(in crate::store) fn record_lesson(&mut self, seed: u64) {
-        let Some(lesson) = self.lesson.as_mut().filter(|it| !it.is_linked()) else {
+    /// Adds a newly solved challenge to the progress.
+    pub(in crate::store) fn record_solution(&mut self, seed: u64) {
+        let is_own_challenge = |it: &&mut Lesson| it.kind == Kind::Challenge && !it.is_linked();
+        if let Some(lesson) = self.lesson.as_mut().filter(is_own_challenge)
+            && let Some(result) = lesson.task.take_new_result()
+        {
+            self.lesson_progress.record_solution(&lesson.id, seed, result);
+        }
+    }
+
+    /// Adds a newly shown card to the progress. A new answer can also have finished the lesson.
+    pub(in crate::store) fn record_card(&mut self) {
+        let is_shown = self.own_slide.is_none();
+        let Some(lesson) = self.lesson.as_mut().filter(|it| is_shown && !it.is_linked()) else {
             return;
         };
-        let progress = &mut self.lesson_progress;
-        let place = Some(lesson.place());
-        if std::mem::replace(&mut lesson.recorded_place, place) != place {
-            lesson.record_place(progress);
-        }
-        if let Some(result) = lesson.task.take_new_result() {
-            progress.record_goal(&lesson.id, result.inputs);
-            progress.record_solution(&lesson.id, seed, result);
+        let place = lesson.place();
+        let left = lesson.recorded_place.replace(place);
+        if left != Some(place) {
+            let part = lesson.part();
+            // After a reset of the progress, the card that was on screen is not recorded yet.
+            for place in left.into_iter().chain([place]) {
+                self.lesson_progress.record_card(&part, place.card_index);
+            }
         }
     }
 }
 
 impl Lesson {
     pub(super) fn place(&self) -> Place {
-        Place { card_index: self.card_index, has_open_question: self.has_open_question() }
+        let answer_count = self.attempt.as_ref().map_or(0, |open| open.attempt.answers().len());
+        Place { card_index: self.card_index, answer_count }
     }
 
-    /// Records the answers and the current card. An excerpt does not count as reading the lesson,
-    /// so on a built-in path its cards have a record of their own.
-    fn record_place(&self, progress: &mut LessonProgress) {
-        for answer in self.answers() {
-            let is_right = answer.is_right && !self.revealed_answers.contains(answer.card);
-            progress.record_answer(&self.id, answer.card, is_right);
-        }
-        let position = self.path_position.as_ref().filter(|it| it.is_built_in());
-        if let Some(position) = position {
-            position.record(progress);
-        }
-        if !self.is_excerpt {
-            self.record_card(progress, &self.id);
-        } else if let Some(step) = position.and_then(PathPosition::step) {
-            self.record_card(progress, &path::excerpt_name(&step));
-        }
-    }
-
-    /// Records the current card under `name`, unless a link has skipped a question on the way to
-    /// it. The last card counts only once its own question is answered.
-    fn record_card(&self, progress: &mut LessonProgress, name: &str) {
-        let answers = progress.get(&self.id).map(|record| &record.answers);
-        let is_open = |card: &String| {
-            self.question_on(card).is_some() && !answers.is_some_and(|it| it.contains_key(card))
-        };
-        let from = progress.get(name).map_or(0, |record| record.furthest_card.saturating_sub(1));
-        let has_skipped = (from..self.card_index).any(|at| is_open(&self.anchors[at].name));
-        let card = if has_skipped {
-            1
-        } else if self.is_on_last_card() && self.has_open_question() {
-            self.card_index
-        } else {
-            self.card_index + 1
-        };
-        progress.record_card(name, card, self.card_count());
+    /// Returns the cards that are open, which are those of an excerpt on some paths.
+    pub(in crate::store) fn part(&self) -> Part<'_> {
+        let names = self.cues.iter().map(|cues| cues.anchor.name.as_str());
+        let all = Vec::from_iter(names.map(|name| (name, self.question_on(name).is_some())));
+        let step = self.path_position.as_ref().and_then(PathPosition::step);
+        Part::new(&self.id, step.map_or_default(|step| step.cards), &all)
     }
 }

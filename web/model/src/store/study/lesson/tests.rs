@@ -13,6 +13,7 @@ use crate::store::Store;
 use crate::store::base::options::Options;
 use crate::store::base::prefs::{Depth, Motion, Prefs};
 use crate::view_model;
+use activity::Coursework;
 use cluster::input::{Input, NetworkInput, NodeInput};
 
 /// Returns the files of the first lesson, in English and Chinese.
@@ -139,10 +140,10 @@ fn at_the_goal(files: LessonFiles) -> Store {
 #[test]
 fn a_wrong_answer_is_recorded_and_deleting_the_progress_needs_confirmation() {
     let mut store = at_the_goal(files());
-    let record =
-        store.study.lesson_progress.get("01-one-leader-one-log").expect("the lesson has a record");
-    assert_eq!(record.answers.get("whose-log"), Some(&false));
-    assert_eq!(record.card_count, 10);
+    let id = "01-one-leader-one-log";
+    let attempt = store.study.lesson_progress.attempt(&Coursework::Lesson(id.to_owned()));
+    let answer = attempt.and_then(|attempt| attempt.answer(id, "whose-log"));
+    assert_eq!(answer.map(|answer| answer.is_right), Some(false));
     store.reduce(Study::Delete(Deletion::Progress));
     assert!(
         !store.study.lesson_progress.is_empty(),
@@ -355,8 +356,8 @@ fn a_set_is_selected_node_by_node_and_survives_a_reload() {
     assert_eq!(verdict(&store), ["Who?", "n1|n3", ""]);
     store.reduce(Study::TurnCard(Direction::Next));
     assert_eq!(verdict(&store)[1..], ["n1, n3", "n1, n3"]);
-    let record = store.study.lesson_progress.get("quiz");
-    assert_eq!(record.map(|record| record.answers[&"q".to_owned()]), Some(true));
+    let attempt = store.study.lesson_progress.attempt(&Coursework::Lesson("quiz".to_owned()));
+    assert_eq!(attempt.map(|attempt| attempt.answers()[0].is_right), Some(true));
     let mut after = Store::fresh();
     assert!(after.resume(&store.work().serialize_run().expect("the run is short")));
     assert_eq!(verdict(&after), verdict(&store));

@@ -132,12 +132,8 @@ fn the_clicker_turns_cards_across_the_lessons_of_a_path() {
     let cards = advance(&mut store, 8);
     assert_eq!(cards, ["01/one-log", "02/start", "02/first"]);
     assert!(store.view.presentation.presenting, "the end of the path opens no panel");
-    let record = store.study.lesson_progress.get("02-an-election");
-    assert_eq!(
-        record.map(|record| record.furthest_card),
-        Some(0),
-        "an excerpt does not count as reading the lesson"
-    );
+    let lesson = catalogue::lesson("02-an-election").expect("the lesson is built in");
+    assert!(!store.study.lesson_progress.is_done(lesson), "an excerpt does not finish the lesson");
 }
 
 #[test]

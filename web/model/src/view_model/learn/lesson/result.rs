@@ -7,7 +7,9 @@ use crate::store::study::StudyState;
 use crate::store::study::attempt::OpenAttempt;
 use crate::store::study::lesson::Lesson;
 use crate::store::study::lesson_progress::Solution;
+use crate::store::study::path::PathPosition;
 use crate::view_model::Scene;
+use activity::Attempt;
 use course::lesson::{Block, Inline, Text};
 
 /// A score, and what to read again.
@@ -52,6 +54,9 @@ impl ScoreVm {
 pub(super) fn score(scene: Scene, lesson: &Lesson, text: &Text) -> Option<ScoreVm> {
     let open = lesson.attempt.as_ref()?;
     let (attempt, locale) = (&open.attempt, scene.locale);
+    if !attempt.is_complete && is_own_work(scene, open) && open_in_lesson(lesson, attempt) > 0 {
+        return None;
+    }
     let review = |name: &str| {
         let card = text.card(name)?;
         let mut explanations = card.answers.iter().flat_map(|answer| &answer.text);
@@ -84,6 +89,16 @@ pub(super) fn score(scene: Scene, lesson: &Lesson, text: &Text) -> Option<ScoreV
     (is_exam || is_scored && counts.1 > 0).then_some(vm)
 }
 
+/// Returns whether the learner is working on the attempt, instead of presenting or viewing it.
+fn is_own_work(scene: Scene, open: &OpenAttempt) -> bool {
+    scene.offers.study.records_attempts && !open.is_linked
+}
+
+/// Counts the questions of the lesson itself that have no answer in `attempt`.
+fn open_in_lesson(lesson: &Lesson, attempt: &Attempt) -> usize {
+    lesson.question_names().filter(|name| attempt.answer(&lesson.id, name).is_none()).count()
+}
+
 /// Returns the result link of a finished attempt, or else of a solved challenge.
 pub(super) fn link(scene: Scene, study: &StudyState, lesson: &Lesson) -> Option<String> {
     if let Some(attempt) = study.current_attempt().filter(|_| lesson.is_at_end_of_activity()) {
@@ -96,7 +111,7 @@ pub(super) fn link(scene: Scene, study: &StudyState, lesson: &Lesson) -> Option<
     }
 }
 
-/// Returns the learner's stored solution from an earlier visit, while the goal card is unsolved.
+/// Returns the learner's best solution from an earlier visit, while the goal card is unsolved.
 fn earlier_solution<'a>(
     scene: Scene,
     study: &'a StudyState,
@@ -106,7 +121,7 @@ fn earlier_solution<'a>(
     if !is_unsolved || !scene.offers.study.counts_attempts {
         return None;
     }
-    study.lesson_progress.solution(&lesson.id, scene.run.setup.seed)
+    study.lesson_progress.solutions(&lesson.id, scene.run.setup.seed).first()
 }
 
 /// Returns the learner's own finished attempt, on the first and the last card.
@@ -130,23 +145,53 @@ pub(super) fn earlier_result(scene: Scene, study: &StudyState, lesson: &Lesson) 
     if let Some(solution) = earlier_solution(scene, study, lesson) {
         return Some(scene.fill(keys::LESSON_SOLVED_BEFORE, args![inputs = solution.inputs]));
     }
-    // Opening only the last step of a path also leads to its end.
+    // In an earlier release, opening only the last step of a path also finished the attempt.
     let open = finished_attempt(scene, study, lesson)?;
-    lesson.is_answered_in(&open.attempt).then(|| scene.text(keys::LESSON_FINISHED_BEFORE))
+    (lesson.open_questions(&open.attempt) == 0).then(|| scene.text(keys::LESSON_FINISHED_BEFORE))
 }
 
-/// Returns the buttons of a finished attempt, which lead to its result and to the next attempt.
+/// Returns the buttons that lead to skipped questions, to the result and to the next attempt.
 pub(super) fn offers(scene: Scene, study: &StudyState, lesson: &Lesson) -> Vec<OfferVm> {
-    let Some(open) = finished_attempt(scene, study, lesson) else {
-        return Vec::new();
-    };
-    let result = (!lesson.is_at_end_of_activity()).then(|| OfferVm {
+    let finished = finished_attempt(scene, study, lesson);
+    let has_result = finished.is_some() || has_caught_up(scene, lesson);
+    let result = (has_result && !lesson.is_at_end_of_activity()).then(|| OfferVm {
         name: "show-result",
         label: scene.text(keys::LESSON_SHOW_RESULT),
         action: Study::ShowResult.into(),
     });
-    let again = start_again(scene, study, open);
-    result.into_iter().chain(again).collect()
+    let again = finished.and_then(|open| start_again(scene, study, open));
+    [skipped_questions(scene, lesson), result, again].into_iter().flatten().collect()
+}
+
+/// Returns the button on a lesson's last card that leads to the questions that were skipped. At the
+/// end of a path, those include the questions of its other lessons.
+fn skipped_questions(scene: Scene, lesson: &Lesson) -> Option<OfferVm> {
+    let attempt = &lesson.attempt.as_ref().filter(|open| is_own_work(scene, open))?.attempt;
+    let count = if lesson.is_on_last_card_of_activity() {
+        lesson.open_questions(attempt)
+    } else if lesson.is_on_last_card() && !lesson.has_open_question() {
+        open_in_lesson(lesson, attempt)
+    } else {
+        0
+    };
+    (count > 0).then(|| OfferVm {
+        name: "open-question",
+        label: scene.fill(keys::LESSON_OPEN_QUESTIONS, args![count]),
+        action: Study::ShowOpenQuestion.into(),
+    })
+}
+
+/// Returns whether the learner has been at the last step of a path and has since answered all
+/// skipped questions, so that only the result is left. Only the first and the last card say so.
+fn has_caught_up(scene: Scene, lesson: &Lesson) -> bool {
+    let is_answered = |open: &OpenAttempt| {
+        is_own_work(scene, open)
+            && !open.attempt.is_complete
+            && lesson.open_questions(&open.attempt) == 0
+    };
+    (lesson.card_index == 0 || lesson.is_on_last_card())
+        && lesson.path_position.as_ref().is_some_and(PathPosition::ends_with_questions)
+        && lesson.attempt.as_ref().is_some_and(is_answered)
 }
 
 /// Returns the button that starts the next attempt.

@@ -50,6 +50,19 @@ impl Tab {
         panic!("stuck at {:?}", self.card());
     }
 
+    /// Reaches the goal on screen with the inputs of the worked solution.
+    pub(super) fn reach_goal(&mut self) {
+        let lesson = self.store.study.lesson.as_ref().unwrap();
+        let solved = course::lesson::run(&lesson.solved_script).unwrap().timeline;
+        for at in lesson.anchor().position..solved.len() {
+            self.act(solved.inputs().get(at).unwrap());
+            if self.store.study.lesson.as_ref().unwrap().task.result.is_some() {
+                return;
+            }
+        }
+        panic!("the goal is not reached: {:?}", self.card());
+    }
+
     /// Clicks the card's button with this name. Returns whether there is such a button.
     pub(super) fn click(&mut self, name: &str) -> bool {
         let offer = self.card().offers.into_iter().find(|it| it.name == name);
