@@ -5,6 +5,7 @@ mod linked;
 mod random;
 mod reset;
 mod student;
+mod two_browsers;
 
 use super::Score;
 use crate::action::{Action, Direction, Run, Study, View};
