@@ -184,6 +184,7 @@ impl Store {
         self.playback.begin_run();
         self.view.notices.remove_offers();
         self.view.notices.remove(keys::NOTICE_SCRIPT_WARNING);
+        self.view.notices.remove(keys::PREDICT_IGNORED_ASKS);
         self.view.notices.expire();
         let before = StashedRun {
             order: stashed.order,

@@ -392,7 +392,8 @@ impl Store {
                     self.study.path_position = None;
                 }
                 if has_ignored_questions {
-                    self.view.notices.inform(keys::PREDICT_IGNORED_ASKS, Vec::new());
+                    // An embed's first step or its host page would otherwise remove it unread.
+                    self.view.notices.show_until_dismissed(keys::PREDICT_IGNORED_ASKS, None);
                 }
                 if !is_step {
                     self.report_warnings();

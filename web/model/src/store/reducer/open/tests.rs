@@ -220,3 +220,14 @@ fn a_typed_proposal_means_the_same_as_in_a_script() {
         assert_eq!(store.lab().open_requests()[0].request.to_string(), "x=7", "{text}");
     }
 }
+
+#[test]
+fn an_embedded_script_with_questions_warns_for_as_long_as_it_is_open() {
+    let text = "cluster nodes=3\ncampaign 1\nask who node answer=leader\nrun 1s\n".to_owned();
+    let mut store = Store::with_options(&[("src", "quiz.raft"), ("step", "0")]);
+    store.reduce(Run::ScriptLoaded { text, open_now: true });
+    store.repeat(3, crate::action::Time::Step);
+    assert_eq!(store.notice_keys(), [keys::PREDICT_IGNORED_ASKS]);
+    store.reduce(Run::SetNodes(5));
+    assert!(!store.notice_keys().contains(&keys::PREDICT_IGNORED_ASKS));
+}
