@@ -1,5 +1,5 @@
 # Runs `cargo test` and the rest of `cargo xtask test` side by side for every change, and `--all` once a week and before
-# a release. Windows and macOS run only `cargo test`, with the default sample of each sweep.
+# a release. Only `--all` has the full sweeps. Windows and macOS run only `cargo test`.
 name: test
 
 on:
@@ -22,7 +22,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     env:
-      RAFTGLASS_SWEEP: 100
+      RAFTGLASS_SWEEP: ${{ inputs.all && '100' || '' }}
+      PROFILE: ${{ inputs.all && 'sweep' || 'test' }}
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
       - name: Install Rust
@@ -41,9 +42,11 @@ jobs:
       - name: Install etcd
         run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends etcd-server etcd-client
       - name: Run the native tests
-        run: cargo test --no-fail-fast --profile sweep
+        run: cargo test --no-fail-fast --profile "$PROFILE"
+      - name: Open every sample of the releases
+        run: RAFTGLASS_SWEEP=100 cargo test --no-fail-fast --profile "$PROFILE" --tests released
       - name: Run the tests that need etcd, its scripts or more time
-        run: cargo test --no-fail-fast --profile sweep --tests -- --ignored
+        run: cargo test --no-fail-fast --profile "$PROFILE" --tests -- --ignored
 
   browser:
     runs-on: ubuntu-24.04

@@ -30,15 +30,30 @@ fn node_program_on(system: &str, name: &str) -> String {
     }
 }
 
-/// The cargo profile for sweeps of their full size, which is also the name of its directory.
-pub(crate) const SWEEP_PROFILE: &str = "sweep";
+/// The size of the sweeps, which also decides how the native tests are compiled.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Sweeps {
+    /// A sample of each, as in a plain `cargo test`.
+    Sample,
+    Full,
+}
+
+impl Sweeps {
+    /// Returns the name of the cargo profile, and that of its directory.
+    pub(crate) fn profile(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Sample => ("test", "debug"),
+            Self::Full => ("sweep", "sweep"),
+        }
+    }
+}
 
 /// Where the binaries of the workspace come from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Binaries {
-    /// They are built with the full sweeps. `cargo build` would compile their libraries again with
+    /// They are built with the native tests. `cargo build` would compile their libraries again with
     /// different features.
-    BuiltByTests,
+    BuiltByTests(Sweeps),
     /// Each binary is built when it is needed.
     BuildOnDemand,
 }
@@ -48,7 +63,10 @@ impl Binaries {
     /// root.
     pub(crate) fn command(self, name: &str) -> Result<Command> {
         let (build, dir) = match self {
-            Self::BuiltByTests => (["test", "--no-run", "--profile", SWEEP_PROFILE], SWEEP_PROFILE),
+            Self::BuiltByTests(sweeps) => {
+                let (profile, dir) = sweeps.profile();
+                (["test", "--no-run", "--profile", profile], dir)
+            }
             Self::BuildOnDemand => (["build", "--workspace", "--bin", name], "debug"),
         };
         run(cargo().args(build).arg("--quiet"))?;

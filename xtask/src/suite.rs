@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 use crate::{
     browser::Browser,
     dist, etcd, extras, js_lints, lints, page,
-    process::{Binaries, SWEEP_PROFILE, all, cargo, is_installed, run},
+    process::{Binaries, Sweeps, all, cargo, is_installed, run},
     report::{MissingTool, Report},
     single_file,
     test_output::run_tests,
@@ -29,6 +29,9 @@ const SKIP_ETCD_SCRIPTS: &str = "--skip=etcd_scripts";
 /// The environment variable that sizes the sweeps, in percent.
 const SWEEP: &str = "RAFTGLASS_SWEEP";
 
+/// The value of [`SWEEP`] for sweeps of their full size.
+const FULL: &str = "100";
+
 /// How much of `cargo test` the checks include.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum CargoTest {
@@ -46,6 +49,15 @@ pub(crate) enum Scope {
     Change,
     /// The checks that a release must pass (`--all`).
     Release,
+}
+
+impl Scope {
+    fn sweeps(self) -> Sweeps {
+        match self {
+            Self::Change => Sweeps::Sample,
+            Self::Release => Sweeps::Full,
+        }
+    }
 }
 
 /// The tools that the steps need. Each is `None` if it is missing and cannot be installed.
@@ -71,18 +83,20 @@ pub(crate) fn test(scope: Scope, cargo_test: CargoTest) -> Result<()> {
 }
 
 fn steps(scope: Scope, cargo_test: CargoTest, tools: &Tools, report: &mut Report) {
+    let sweeps = scope.sweeps();
     thread::scope(|threads| {
         if tools.wasm_target.is_some() {
             // This uses the cores that the native steps leave idle. The step "page" reports errors.
             threads.spawn(dist::compile);
         }
-        native_steps(cargo_test, tools, report);
+        native_steps(sweeps, cargo_test, tools, report);
     });
     let site = thread::scope(|threads| {
         // The tests with a real cluster mostly wait, and assembling the site takes only one core.
-        let build = tools.wasm_target.map(|()| threads.spawn(move || build_site(cargo_test)));
+        let build =
+            tools.wasm_target.map(|()| threads.spawn(move || build_site(sweeps, cargo_test)));
         if cargo_test != CargoTest::LeftOut {
-            let mut command = ignored_test_command(tools);
+            let mut command = ignored_test_command(sweeps, tools);
             report.step("ignored tests", |report| run_tests(&mut command, report));
         }
         let build = build?;
@@ -99,21 +113,21 @@ fn steps(scope: Scope, cargo_test: CargoTest, tools: &Tools, report: &mut Report
         report.step("browser tests", |report| browser_tests(browser, "chromium", "", &[], report));
     }
     report.record_skipped(
-        "slow browser tests, other browsers, site generators and packages: \
+        "full sweeps, slow browser tests, other browsers, site generators and packages: \
          run `cargo xtask test --all`",
     );
 }
 
-fn build_site(cargo_test: CargoTest) -> Result<()> {
+fn build_site(sweeps: Sweeps, cargo_test: CargoTest) -> Result<()> {
     let binaries = match cargo_test {
-        CargoTest::Run | CargoTest::OnlyIgnored => Binaries::BuiltByTests,
+        CargoTest::Run | CargoTest::OnlyIgnored => Binaries::BuiltByTests(sweeps),
         CargoTest::LeftOut => Binaries::BuildOnDemand,
     };
     single_file::write(&dist::build(None, binaries)?, None)
 }
 
 /// Runs the steps that need neither the built site nor etcd.
-fn native_steps(cargo_test: CargoTest, tools: &Tools, report: &mut Report) {
+fn native_steps(sweeps: Sweeps, cargo_test: CargoTest, tools: &Tools, report: &mut Report) {
     if tools.rustfmt.is_some() {
         report.step("format", |_| lints::check_format());
     }
@@ -127,37 +141,45 @@ fn native_steps(cargo_test: CargoTest, tools: &Tools, report: &mut Report) {
         report.step("JavaScript lints", |_| js_lints::check());
     }
     if cargo_test == CargoTest::Run {
-        report.step("native tests", |report| run_tests(&mut native_tests(), report));
+        report.step("native tests", |report| run_tests(&mut native_tests(sweeps), report));
+    }
+    if cargo_test != CargoTest::LeftOut && sweeps == Sweeps::Sample {
+        // Each of these files stands for what users have stored, so no change may skip one.
+        report.step("released samples", |report| {
+            run_tests(native_tests(sweeps).args(["--tests", "released"]).env(SWEEP, FULL), report)
+        });
     }
     report.step("tests of pages, xtask", |report| {
-        let mut command = cargo_test_command();
+        let mut command = cargo_test_command(sweeps);
         command
             .args(PAGES_AND_XTASK.map(|name| format!("--package={name}")))
             .args(["--", "--include-ignored"]);
         run_tests(command.args(tools.etcd_scripts.is_none().then_some(SKIP_ETCD_SCRIPTS)), report)
     });
-    report.step("tests of e2e", |report| run_tests(&mut e2e_tests(), report));
+    report.step("tests of e2e", |report| run_tests(&mut e2e_tests(sweeps), report));
 }
 
-/// Returns `cargo test` with sweeps of their full size, unless the user has chosen a size.
-fn cargo_test_command() -> Command {
+/// Returns `cargo test` with these sweeps, unless the user has chosen a size.
+fn cargo_test_command(sweeps: Sweeps) -> Command {
     let mut command = cargo();
     command.args(["test", "--no-fail-fast"]);
-    command.env(SWEEP, env::var_os(SWEEP).unwrap_or_else(|| "100".into()));
+    if sweeps == Sweeps::Full {
+        command.env(SWEEP, env::var_os(SWEEP).unwrap_or_else(|| FULL.into()));
+    }
     command
 }
 
 /// Returns the command that tests the default members of the workspace.
-fn native_tests() -> Command {
-    let mut command = cargo_test_command();
-    command.args(["--profile", SWEEP_PROFILE]);
+fn native_tests(sweeps: Sweeps) -> Command {
+    let (mut command, (profile, _)) = (cargo_test_command(sweeps), sweeps.profile());
+    command.args(["--profile", profile]);
     command
 }
 
 /// Returns the command that tests `e2e`. No other package may join it, because its dependencies
 /// enable a feature of `serde_json` that changes the order of keys.
-fn e2e_tests() -> Command {
-    let mut command = cargo_test_command();
+fn e2e_tests(sweeps: Sweeps) -> Command {
+    let mut command = cargo_test_command(sweeps);
     command.arg("--package=e2e");
     command
 }
@@ -171,8 +193,8 @@ fn threads_for_waiting_tests() -> String {
 
 /// Returns the command for the tests that a plain `cargo test` ignores. It leaves out by name those
 /// that need something missing, so a test with another name runs and is never forgotten.
-fn ignored_test_command(tools: &Tools) -> Command {
-    let mut command = native_tests();
+fn ignored_test_command(sweeps: Sweeps, tools: &Tools) -> Command {
+    let mut command = native_tests(sweeps);
     command.args(["--tests", "--", "--ignored", &threads_for_waiting_tests()]);
     if tools.etcd_scripts.is_none() {
         command.arg(SKIP_ETCD_SCRIPTS);
@@ -215,7 +237,7 @@ fn ensure_component(program: &str, component: &str) -> Result<()> {
 }
 
 /// Runs the tests of the `e2e` test target `target` whose names contain `filter`, with the
-/// environment `variables`. If these include [`ALL`], ignored tests run too.
+/// environment `variables`. If these include [`ALL`], ignored tests and full sweeps run too.
 pub(crate) fn browser_tests(
     browser: &Browser,
     target: &str,
@@ -224,7 +246,7 @@ pub(crate) fn browser_tests(
     report: &mut Report,
 ) -> Result<()> {
     let is_all = variables.iter().any(|(name, _)| *name == ALL);
-    let mut command = e2e_tests();
+    let mut command = e2e_tests(if is_all { Sweeps::Full } else { Sweeps::Sample });
     command
         .args(["--features=browser", "--test", target])
         .args(["--", filter, &threads_for_waiting_tests()])
@@ -238,12 +260,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_browser_tests_have_sweeps_of_the_same_size_as_the_native_tests() {
-        let [browser, native] = [e2e_tests(), native_tests()].map(|command| {
-            let (_, size) = command.get_envs().find(|(name, _)| *name == SWEEP)?;
-            size.map(OsString::from)
-        });
-        assert!(browser.is_some());
-        assert_eq!(browser, native);
+    fn only_a_release_has_full_sweeps_in_the_native_and_the_browser_tests() {
+        for (scope, has_size) in [(Scope::Change, false), (Scope::Release, true)] {
+            let commands = [e2e_tests(scope.sweeps()), native_tests(scope.sweeps())];
+            let [browser, native] = commands.map(|command| {
+                let (_, size) = command.get_envs().find(|(name, _)| *name == SWEEP)?;
+                size.map(OsString::from)
+            });
+            assert_eq!(browser.is_some(), has_size);
+            assert_eq!(browser, native);
+        }
     }
 }

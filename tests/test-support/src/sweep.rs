@@ -1,8 +1,8 @@
 //! The size of every sweep over seeds, random cases or a large set of inputs.
 //!
-//! A test names its full size, which CI runs. `RAFTGLASS_SWEEP` gives the percentage of that size
-//! to run, and can exceed 100. A seed that once found a fault must not depend on it: list such a
-//! seed in the test, or in the file of proptest's regressions.
+//! A test names its full size, which `cargo xtask test --all` runs. `RAFTGLASS_SWEEP` gives the
+//! percentage of that size to run, and can exceed 100. A seed that once found a fault must not
+//! depend on it: list such a seed in the test, or in the file of proptest's regressions.
 //!
 //! A sweep that takes more than a few seconds runs its cases with [`map`] or [`for_each`].
 
