@@ -31,7 +31,7 @@ impl Layout<'_> {
         vm.my_lectures = vm::lecture::saved::saved_lectures(self.store);
         vm.puzzle_url = vm::menu::puzzle::page_url(self.store.scene(), &self.store.view);
         vm.open_topic = self.store.view.library_topic;
-        learn::library(&self.props(vm), &self.dropped)
+        learn::library(&self.props(vm), self.dropped)
     }
 
     /// Renders the open panel of a presentation or an embed. Their slide list has its own sheet.
