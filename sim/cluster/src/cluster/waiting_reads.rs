@@ -1,8 +1,8 @@
 //! A read that waits for its read index in etcd 3.6's server (`requestCurrentIndex`).
 //!
-//! Raft drops the request without a word if it knows no leader, and the network can lose it. The
-//! server therefore sends it again, until it has a read index, learns of a new leader or times out.
-//! In the last two cases, the client gets an error and can retry.
+//! Raft silently drops the request if it knows no leader, and the network can lose it. The server
+//! therefore sends it again, until it has a read index, learns of a new leader or times out. In the
+//! last two cases, the client gets an error and can retry.
 use super::clients::read_context;
 use super::{Cluster, Step};
 use crate::event::{AbortReason, Event, NodeEvent, RetryReason};

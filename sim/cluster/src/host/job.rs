@@ -273,7 +273,7 @@ impl Job {
         }
     }
 
-    /// Returns whether the job's Ready names another leader than the previous one.
+    /// Returns whether the job's Ready names a different leader from the previous Ready.
     pub(super) fn has_new_leader(&self) -> bool {
         // A node's role never changes while it knows the same leader.
         matches!(&self.source, Source::Ready(ready)
