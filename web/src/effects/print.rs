@@ -20,7 +20,9 @@ pub(crate) async fn fit_pages(root: &Element) {
     wait_for_fonts().await;
     for page in find_all(root, ".handout-page") {
         if !fit_text(&page) {
-            let _ = page.set_attribute("data-continues", "");
+            if let Some(sheet) = page.parent_element() {
+                let _ = sheet.set_attribute("data-is-long", "");
+            }
             set_style(&page, "font-size", LONG_TEXT_SIZE);
         }
         for frame in find_all(&page, ".handout-page__logs") {

@@ -47,7 +47,7 @@ async fn print(app: &App, name: &str, options: Value) -> Result<PathBuf> {
         [...page.querySelectorAll('.logs__lanes > :last-child text, .handout-page__text :is(h2, p), footer b')]
             .map((it) => it.textContent))";
     let texts: Vec<Vec<String>> = app.page.read(read_texts).await?;
-    assert_eq!(app.page.count(".handout-page[data-continues]").await?, 0);
+    assert_eq!(app.page.count("[data-is-long]").await?, 0);
     let path = save_pdf(&app.page, &format!("lecture-{name}"), options).await?;
     app.page.wait_for_element("[data-name=handout]").await?;
     app.page.js("document.body.dispatchEvent(new KeyboardEvent('keydown'))").await?;
