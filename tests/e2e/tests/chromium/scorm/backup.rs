@@ -28,6 +28,9 @@ async fn first_answers_survive_a_second_window_and_closing_offline() -> Result {
     page.js(disconnect).await?;
     course.answer(&EXAM_KEY[3..6]).await?;
     course.close(3.0 / 12.0, "incomplete").await?;
+    // The package asks before it closes offline. Without a real click, Chromium only logs that.
+    let console = page.console().await?;
+    assert!(matches!(&console[..], [only] if only.contains("'beforeunload'")), "{console:?}");
     page.js("network.isDown = false").await?;
 
     course.open("bo").await?;
