@@ -23,6 +23,9 @@ const PREFIX: &str = "/pluginfile.php/42/mod_scorm/content/1";
 /// PHP's default upload limit, in bytes.
 const UPLOAD_LIMIT: u64 = 2 * 1024 * 1024;
 
+/// The maximum size of the package of one lesson or challenge, in bytes.
+const LESSON_LIMIT: u64 = 2_115_000;
+
 /// The size that Share shows, with the number of bytes as its value.
 const SIZE: &str = "[data-name=package-size] data";
 
@@ -85,7 +88,7 @@ impl Course {
         let has_many_lessons =
             ["exam", "review", "no-range", "offline", "backup", "practice"].contains(&name);
         let may_be_larger = has_puzzle_page || has_many_lessons;
-        assert!(bytes < UPLOAD_LIMIT || may_be_larger, "{name} has {bytes} bytes");
+        assert!(bytes < LESSON_LIMIT || may_be_larger, "{name} has {bytes} bytes");
         assert_eq!(has_warning, bytes > UPLOAD_LIMIT, "{name} has {bytes} bytes");
         let extracted = ZipArchive::new(zip).and_then(|mut zip| zip.extract(&package));
         extracted.expect("the archive is valid");

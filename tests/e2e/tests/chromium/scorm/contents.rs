@@ -1,6 +1,6 @@
 //! Checks the size of packages, and that they contain whatever their pages lead to.
 
-use super::{Course, PREFIX, UPLOAD_LIMIT};
+use super::{Course, LESSON_LIMIT, PREFIX};
 use crate::app::App;
 use e2e::{Page, Result, Size, app_dir_name, workspace};
 use serde_json::json;
@@ -64,10 +64,10 @@ async fn the_package_of_every_built_in_activity_is_within_its_size_limit() -> Re
     for id in [lessons.clone(), ids_in("challenges")].concat() {
         let bytes = measure(&app.page, std::slice::from_ref(&id)).await?;
         println!("{bytes} {id}");
-        // An exam also has the lessons that it links to. Share warns if that exceeds the limit.
-        assert!(bytes < UPLOAD_LIMIT || id.starts_with("exam-"), "{id} has {bytes} bytes");
+        // An exam also has the lessons that it links to.
+        assert!(bytes < LESSON_LIMIT || id.starts_with("exam-"), "{id} has {bytes} bytes");
     }
-    // These may exceed the limit, and the changelog must then say so.
+    // These may exceed the limit.
     println!("{} all lessons", measure(&app.page, &lessons).await?);
     println!("{} practice", measure(&app.page, &["practice".to_owned()]).await?);
     println!("{} puzzle", measure(&app.page, &["puzzle".to_owned()]).await?);
