@@ -21,7 +21,7 @@ const TOO_NEW: [&str; 14] = [
 ];
 
 /// The one exception is this rule in a `@container`. Only Safari needs it, and Safari 16 has that.
-const PRINTED_PAGE_SCALE: &str = "{ .raftglass .handout-page { scale:";
+const PRINTED_PAGE_SCALE: &str = "{ .raftglass .handout-page { --paper-scale:";
 
 /// Units that make older browsers ignore the whole declaration. A fallback must precede them on the
 /// same line.
