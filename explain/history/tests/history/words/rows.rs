@@ -36,7 +36,12 @@ pub(super) const RULES: Rules = &[
         let groups = s.texts[0].split(" | ").map(pattern::nodes).collect::<Option<_>>();
         groups.is_some_and(|groups| s.is_network_input(NetworkInput::Partition { groups }))
     }),
-    ("Heal the network", |s| s.is_network_input(NetworkInput::Heal)),
+    ("Heal the network", |s| match &s.now().input {
+        Input::Network(NetworkInput::Partition { groups }) => {
+            groups.len() == 1 && s.now().cluster.links().iter().all(|link| !link.cut)
+        }
+        input => *input == Input::Network(NetworkInput::Heal),
+    }),
     ("The link from {n} to {n} is cut", |s| s.is_network_input(NetworkInput::Cut { from: s.node(0), to: s.node(1) })),
     ("The link from {n} to {n} is restored", |s| s.is_network_input(NetworkInput::Uncut { from: s.node(0), to: s.node(1) })),
     ("The link from {n} to {n} now holds all new message", |s| {
