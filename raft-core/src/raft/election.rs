@@ -55,11 +55,11 @@ impl<S: Storage> Raft<S> {
     }
 
     /// Returns whether this node can become leader: it is a voter and has no unstable snapshot
-    /// (etcd `promotable`). A learner whose log implies its promotion counts as a voter.
+    /// (etcd `promotable`). A node whose log implies that it is a voter counts as one.
     pub(super) fn promotable(&self) -> bool {
         let progress = self.trk.progress.get(self.id);
-        !self.log.has_unstable_snapshot()
-            && progress.is_some_and(|progress| !progress.is_learner || self.is_implied_voter())
+        let is_voter = progress.is_some_and(|progress| !progress.is_learner);
+        !self.log.has_unstable_snapshot() && (is_voter || self.is_implied_voter())
     }
 
     /// Becomes a candidate or pre-candidate and requests a vote from every voter (etcd `campaign`).

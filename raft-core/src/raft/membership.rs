@@ -56,7 +56,9 @@ impl<S: Storage> Raft<S> {
         }
         // The leader was removed or demoted.
         if pr.is_none() || self.is_learner {
-            if self.step_down_on_removal {
+            // Below the commit limit, the followers might
+            // still need this leader to learn of the change.
+            if self.step_down_on_removal && self.commit_limit.is_none() {
                 self.become_follower(self.term, NONE);
             }
             return cs;

@@ -10,6 +10,8 @@ use crate::confchange::Changer;
 use crate::event::RaftEvent;
 use crate::fixes::Fix;
 use crate::quorum::JointConfig;
+use crate::raftpb::Message;
+use crate::raftpb::MessageType::MsgAppResp;
 use crate::storage::Storage;
 use crate::types::{EntryId, Index};
 use crate::unrecorded;
@@ -49,8 +51,11 @@ impl<S: Storage> Raft<S> {
     /// Returns whether the node is one of the implied voters. If it has the longest log, it denies
     /// its vote to every candidate that needs it, so it must be able to campaign itself.
     pub(super) fn is_implied_voter(&self) -> bool {
-        self.implied_config()
-            .is_some_and(|(_, voters)| voters.contains(self.id))
+        // A node that is joining has no voters yet, so as the leader it could commit nothing.
+        !self.trk.config.voters.incoming.is_empty()
+            && self
+                .implied_config()
+                .is_some_and(|(_, voters)| voters.contains(self.id))
     }
 
     /// Makes the campaign that is starting also need a quorum of the implied voters.
@@ -75,6 +80,14 @@ impl<S: Storage> Raft<S> {
     #[inline(never)]
     pub(super) fn lift_commit_limit(&mut self) {
         self.commit_limit = None;
+        // A leader that the changes have added had no `Progress` to record its acknowledgement.
+        let own = self.trk.progress.get(self.id);
+        if own.is_some_and(|progress| progress.matched == 0) {
+            self.send(Message {
+                index: self.log.last_index(),
+                ..Message::new(MsgAppResp, self.id)
+            });
+        }
         if self.maybe_commit() {
             self.release_pending_read_index_messages();
             self.bcast_append();

@@ -84,7 +84,9 @@ fn makes_progress(config: &ClusterConfig) -> bool {
 
 #[test]
 fn connected_nodes_with_the_same_changes_elect_a_leader() {
-    sweep::map(sweep::seeds(2_000), |seed| {
+    // In these, the node with the longest log is removed or demoted, and then a voter again.
+    let once_stalled = [666, 990, 1_251, 1_391];
+    sweep::map(sweep::seeds(2_000).chain(once_stalled), |seed| {
         let mut config = ClusterConfig {
             pre_vote: seed % 2 == 0,
             step_down_on_removal: seed % 3 == 0,

@@ -93,6 +93,8 @@ fn change_applied(step: &StepContext, node: NodeId, index: Index, config: &ConfS
     let (committed, last) = log.map_or((0, 0), |log| (log.committed, log.last));
     let open = Arg::Indexes(committed + 1, last);
     let is_voter = voters.contains(&node) || outgoing.contains(&node);
+    // Below its commit limit, a leader also stays if it will step down later.
+    let steps_down = step.lab.config().is_some_and(|config| config.step_down_on_removal);
     let draft = draft
         .with_args(typed_args![open])
         .at(&[index])
@@ -100,7 +102,7 @@ fn change_applied(step: &StepContext, node: NodeId, index: Index, config: &ConfS
         .reason_if(is_leader, if is_joint { TOLD_JOINT_WHY } else { TOLD_VOTERS_WHY })
         .reason_if(is_leader && committed < last, TOLD_NEEDS_NEW_QUORUM)
         .reason_if(!config.learners.is_empty(), TOLD_LEARNERS)
-        .reason_if(is_leader && !is_voter, TOLD_CHANGE_KEEPS_LEADER);
+        .reason_if(is_leader && !is_voter && !steps_down, TOLD_CHANGE_KEEPS_LEADER);
     // A leader sends to its members at once, and no event shows a new member's `Progress`.
     let rows = step.node(node).into_iter().flat_map(|view| &view.progress);
     progress::with_paused_followers(step, draft, node, rows)
