@@ -167,6 +167,11 @@ impl Record {
                 (Sighting { step, node, index: it.index, term: it.term }, name_of(it))
             })
         };
+        // A leader that leaves a joint configuration by itself appends an entry without data, whose
+        // name is that of a user's proposal to leave.
+        let is_proposed = |it: &Sighting| {
+            cluster.entry(it.node, it.index).is_some_and(|entry| !entry.data.is_empty())
+        };
         match event {
             Event::Client(ClientEvent::RequestSent { request, text, node }) => {
                 if request.is_steady_write() {
@@ -199,7 +204,8 @@ impl Record {
                 self.elections.push((step, *term));
             }
             Event::Log(LogEvent::Appended { node, first, last }) => {
-                for (seen, name) in sightings(*node, *first, *last) {
+                for (seen, name) in sightings(*node, *first, *last).filter(|it| is_proposed(&it.0))
+                {
                     self.writes.entry(name).and_modify(|it| it.appends.push(seen));
                 }
             }
@@ -222,7 +228,9 @@ impl Record {
                         (it.index, it.term, own) == (seen.index, seen.term, &name)
                     };
                     if !self.commits.iter().any(is_same) {
-                        self.writes.entry(name.clone()).and_modify(|it| it.commits.push(seen));
+                        if is_proposed(&seen) {
+                            self.writes.entry(name.clone()).and_modify(|it| it.commits.push(seen));
+                        }
                         self.commits.push((seen, name));
                     }
                 }
