@@ -285,7 +285,7 @@ fn events_agree_with_the_nodes_whichever_rule_is_off() {
         play(Recipe::Everything, Some(rule));
         play(Recipe::Hunt(Hunt::for_rule(rule)), Some(rule));
     }
-    if sweep::is_full() {
+    if sweep::has_known_coverage() {
         assert!(coverage.rejections > 30 && coverage.truncations > 30, "{coverage:?}");
     }
 }

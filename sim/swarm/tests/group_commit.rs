@@ -91,6 +91,6 @@ fn no_response_leaves_before_its_fsync() {
         covered
     });
     let covered = BTreeSet::from_iter(covered.into_iter().flatten());
-    let expected_count = if sweep::is_full() { 5 } else { 2 };
+    let expected_count = if sweep::has_known_coverage() { 5 } else { 2 };
     assert!(covered.len() >= expected_count, "too little was covered: {covered:?}");
 }

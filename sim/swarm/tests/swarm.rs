@@ -85,7 +85,7 @@ fn random_runs_violate_no_invariant() {
         }
         unchecked += unchecked_answers;
     }
-    if sweep::is_full() {
+    if sweep::has_known_coverage() {
         assert!(
             coverage.len() == LABEL_COUNT && coverage.values().all(|times| *times >= 10),
             "too little was covered: {coverage:?}"

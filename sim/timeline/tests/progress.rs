@@ -110,7 +110,7 @@ fn the_transitions_of_random_runs_are_those_of_their_calls() {
         let timeline = run_script(&swarm::script(run.config(), run.inputs()));
         paths.extend(check(timeline, &format!("seed {seed}")));
     }
-    if sweep::is_full() {
+    if sweep::has_known_coverage() {
         let with_two_arrows = Vec::from_iter(paths.iter().filter(|it| it.split(' ').count() > 2));
         let expected = [
             "Probe Probe Snapshot",

@@ -134,7 +134,7 @@ fn the_model_confirms_every_question_of_random_runs() {
     let mut oracle = Oracle::default();
     oracle.check_random_runs(sweep::seeds(1_000));
     oracle.assert_saw(&Kind::ALL.map(Kind::name));
-    if sweep::is_full() {
+    if sweep::has_known_coverage() {
         oracle.assert_saw(&Misconception::ALL.map(Misconception::name));
     }
 }

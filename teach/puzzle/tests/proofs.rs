@@ -151,7 +151,7 @@ fn random_histories_replay_exactly() {
         assert!(puzzle.nodes.len() == 1 || !source.contains(LOWER_COMMIT), "{source}");
         unused.retain(|command| !source.contains(command));
     }
-    if sweep::is_full() {
+    if sweep::has_known_coverage() {
         assert!(unused.is_empty(), "no history needs {unused:?}");
     }
 }

@@ -36,13 +36,6 @@ pub mod figure;
 pub mod moments;
 pub mod tour;
 
-/// Returns every `n`-th item, starting with the first. Returns all items if `RAFTGLASS_ALL` is set,
-/// as it is by `cargo xtask test --all`.
-pub fn sample<T: Clone>(list: &[T], n: usize) -> Vec<T> {
-    let n = std::env::var_os("RAFTGLASS_ALL").map_or(n, |_| 1);
-    list.iter().step_by(n).cloned().collect()
-}
-
 pub use error::{Error, Result};
 pub use node_modules::node_modules;
 pub use page::Page;

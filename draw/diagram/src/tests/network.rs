@@ -107,7 +107,7 @@ fn random_link_input(rng: &mut Prng, nodes: u64) -> Input {
 #[test]
 fn with_random_link_faults_nothing_overlaps_and_every_mark_agrees_with_the_simulator() {
     let runs = sweep::map(1..=9, |nodes| {
-        let mut rng = Prng::stream(nodes, 1);
+        let mut rng = Prng::stream(sweep::first_seed() + nodes, 1);
         let mut run =
             run_to_end(&format!("cluster nodes={nodes} seed={nodes}\ncampaign 1\nrun 300ms"));
         let (mut found, mut classes) = (Vec::new(), BTreeSet::new());
@@ -144,7 +144,7 @@ fn with_random_link_faults_nothing_overlaps_and_every_mark_agrees_with_the_simul
     });
     let found = Vec::from_iter(runs.iter().flat_map(|(found, _)| found).take(30));
     assert!(found.is_empty(), "{found:#?}");
-    if sweep::is_full() {
+    if sweep::has_known_coverage() {
         let rare = [
             "link--cut",
             "link__bars",

@@ -254,6 +254,9 @@ fn in_random_runs_with_crashes_the_rows_are_the_real_unstable_storage_and_disk()
     let on_disk = [(2, "cell--written"), (2, "is-torn"), (2, "is-stale"), (3, "cell--stored")];
     let arrows = [(0, "is-write"), (0, "is-fsync"), (0, "is-copy")];
     for kind in in_memory.into_iter().chain(on_disk).chain(arrows) {
-        assert!(seen.contains(&kind) || !sweep::is_full(), "{kind:?} is not among {seen:?}");
+        assert!(
+            seen.contains(&kind) || !sweep::has_known_coverage(),
+            "{kind:?} is not among {seen:?}"
+        );
     }
 }

@@ -88,7 +88,7 @@ fn the_oracle_confirms_the_evidence_of_random_runs_also_after_a_seek() {
     let seen = BTreeSet::from_iter(seen.into_iter().flatten());
     let expected = Kind::AUTOMATIC.map(|kind| format!("{kind:?}"));
     let has_all = expected.iter().all(|name| seen.contains(name)) && seen.contains("joint");
-    assert!(has_all || !sweep::is_full(), "{seen:?}");
+    assert!(has_all || !sweep::has_known_coverage(), "{seen:?}");
 }
 
 fn of_headline(run: &Timeline) -> Query {

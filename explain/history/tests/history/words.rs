@@ -251,7 +251,7 @@ fn every_row_reason_and_result_is_true_at_its_step() {
     let used = BTreeSet::from_iter(of_seeds.into_iter().flatten());
     for words in SITUATIONS {
         assert!(
-            !sweep::is_full() || used.iter().any(|it| it.contains(words)),
+            !sweep::has_known_coverage() || used.iter().any(|it| it.contains(words)),
             "no run has {words:?}"
         );
     }
@@ -267,7 +267,7 @@ fn every_row_of_the_swarms_runs_is_true_at_its_step() {
     let used = BTreeSet::from_iter(of_seeds.into_iter().flatten());
     for words in SWARM_SITUATIONS {
         assert!(
-            !sweep::is_full() || used.iter().any(|it| it.contains(words)),
+            !sweep::has_known_coverage() || used.iter().any(|it| it.contains(words)),
             "no run has {words:?}"
         );
     }

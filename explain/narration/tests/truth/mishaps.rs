@@ -31,7 +31,7 @@ fn random_mishaps_have_no_false_sentence_and_no_missing_event() {
         audit.run(&format!("seed {seed}"), Lab::Cluster(cluster), &inputs, depth);
     });
     audit.assert_clean();
-    if sweep::is_full() {
+    if sweep::has_known_coverage() {
         audit.assert_reached(&[TOLD_SNAPSHOT_SENT, TOLD_INSTALLED, TOLD_LACKS_COMPACTED]);
         audit.assert_reached(&[TOLD_UNREACHABLE_WHY, TOLD_UNREACHABLE_CHECKS]);
         audit.assert_reached(&[TOLD_LEADS_WITHOUT, TOLD_LOST_COMMIT, TOLD_BROKEN_CAUSE]);

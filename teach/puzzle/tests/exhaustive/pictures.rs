@@ -73,7 +73,7 @@ pub(super) fn check_answers_for_unknown_logs(reachable: &[BTreeSet<State>]) {
         });
         kinds.extend(found.into_iter().flatten());
     }
-    if sweep::is_full() {
+    if sweep::has_known_coverage() {
         for kind in ["Unreachable", "Undecided", "Some(true)", "Some(false)", "None"] {
             assert!(kinds.contains(kind), "no answer is {kind}");
         }

@@ -3,8 +3,9 @@
 use std::fs;
 
 use e2e::thirtyfour::By;
-use e2e::{Error, Page, Result, Site, Size, figure, sample, workspace};
+use e2e::{Error, Page, Result, Site, Size, figure, workspace};
 use serde_json::Value;
+use test_support::sweep;
 
 use crate::host_page::{add_element, open_host_page, wait_inside};
 
@@ -68,13 +69,13 @@ fn random_commands(seed: u64) -> String {
     format!("{fault} {node}\nload 10/s\nrun 700ms\nheal\nrun 700ms")
 }
 
-/// Compares every third run, or all of them if `RAFTGLASS_ALL` is set.
+/// Compares every third run, or all of them if the sweep is full.
 #[tokio::test]
 async fn each_stop_of_the_file_has_the_marks_and_words_of_the_live_figure() -> Result {
     let (_site, page) = open_host_page().await?;
     let subjects =
         ["diagram: 'logs'", "diagram: 'storage'", "diagram: 'network'", "call: 'maybeAppend'"];
-    for seed in sample(&Vec::from_iter(0..24_u64), 3) {
+    for seed in sweep::one_in(3, 0..24_u64) {
         let subject = subjects[seed as usize % subjects.len()];
         let (width, theme) = [(700, "light"), (360, "dark")][seed as usize / 12];
         page.js(&format!("document.getElementById('place').style.width = '{width}px'")).await?;

@@ -2,17 +2,17 @@
 
 use crate::app::App;
 use e2e::moments::{self, LOCALES, THEMES};
-use e2e::{Result, Size, sample};
+use e2e::{Result, Size};
+use test_support::sweep;
 
 /// Visits every moment at every size, with three, five and seven nodes unless a scenario defines
-/// its cluster. Alternates themes and languages. Checks only a sample unless `RAFTGLASS_ALL` is
-/// set.
+/// its cluster. Alternates themes and languages. Checks only a sample unless the sweep is full.
 #[tokio::test]
 async fn labels_do_not_overlap_and_are_not_clipped() -> Result {
     let app = App::open(Size::DESKTOP, "?nodes=3").await?;
-    let variants = Vec::from_iter(moments::variants().into_iter().enumerate());
+    let variants = moments::variants().into_iter().enumerate();
     let mut problems = Vec::new();
-    for (number, (moment, variant)) in sample(&variants, 7) {
+    for (number, (moment, variant)) in sweep::one_in(7, variants) {
         let theme = THEMES[(number + number / THEMES.len()) % THEMES.len()];
         let locale = LOCALES[number / 2 % LOCALES.len()];
         let options = format!("{variant}&theme={theme}&locale={locale}");

@@ -2,9 +2,10 @@
 
 use crate::app::App;
 use crate::host_page::{add_element, open_host_page, wait_inside};
-use e2e::{Result, Size, sample};
+use e2e::{Result, Size};
 use std::collections::BTreeSet;
 use std::path::Path;
+use test_support::sweep;
 
 /// Opens a lesson from the library.
 async fn open_lesson(app: &App, lesson: &str) -> Result {
@@ -69,7 +70,7 @@ async fn step_to_goal(app: &App) -> Result<usize> {
     panic!("there is no goal")
 }
 
-/// Plays one lesson per language. If `RAFTGLASS_ALL` is set, plays every lesson in English, and all
+/// Plays one lesson per language. If the sweep is full, plays every lesson in English, and all
 /// but the first in Chinese.
 #[tokio::test]
 async fn sampled_lessons_lead_to_a_goal_that_their_solution_reaches() -> Result {
@@ -78,8 +79,8 @@ async fn sampled_lessons_lead_to_a_goal_that_their_solution_reaches() -> Result 
         let lessons = library_ids(&app, ".course [data-lesson]").await?;
         let lessons: Vec<String> = BTreeSet::from_iter(lessons).into_iter().collect();
         assert_eq!(lessons.len(), count_dirs("lessons"));
-        for lesson in sample(&lessons[first..], lessons.len()) {
-            open_lesson(&app, &lesson).await?;
+        for lesson in sweep::one_in(lessons.len(), &lessons[first..]) {
+            open_lesson(&app, lesson).await?;
             let questions = step_to_goal(&app).await?;
             assert!(questions >= 2, "{lesson} asks {questions} questions");
             while app.view().await?.has("hint") {

@@ -1,10 +1,11 @@
 //! Checks the accessibility and layout of the named moments.
 
 use e2e::moments::{self, LOCALES, THEMES};
-use e2e::{Page, Result, Site, Size, sample};
+use e2e::{Page, Result, Site, Size};
+use test_support::sweep;
 
 /// Alternates themes and languages. Also uses the pseudo-locale `qps`, whose texts are longer than
-/// those of any real language. Checks only a sample unless `RAFTGLASS_ALL` is set.
+/// those of any real language. Checks only a sample unless the sweep is full.
 #[tokio::test]
 async fn moments_are_accessible_and_fit() -> Result {
     let site = Site::dist("/").await?;
@@ -18,7 +19,7 @@ async fn moments_are_accessible_and_fit() -> Result {
         }
     }
     let mut problems = Vec::new();
-    for (size, moment, theme, locale) in sample(&all, 19) {
+    for (size, moment, theme, locale) in sweep::one_in(19, all) {
         page.resize(size).await?;
         let options = format!("&theme={theme}&locale={locale}");
         problems.extend(moments::problems(&page, &site, moment, &options).await?);

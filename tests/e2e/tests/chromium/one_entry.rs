@@ -2,7 +2,8 @@
 //! leader then crashes with an unstable entry, restarts, and replays its WAL.
 
 use crate::app::{App, EntryStyle, View};
-use e2e::{Result, Size, sample};
+use e2e::{Result, Size};
+use test_support::sweep;
 
 /// The only input device that a test uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,10 +34,10 @@ impl Device {
     }
 }
 
-/// Uses only touch, unless `RAFTGLASS_ALL` adds the keyboard and the mouse.
+/// Uses only touch, unless a full sweep adds the keyboard and the mouse.
 #[tokio::test]
 async fn an_entry_is_replicated_and_survives_a_leader_crash() -> Result {
-    for device in sample(&[Device::Touch, Device::Keyboard, Device::Mouse], 3) {
+    for device in sweep::one_in(3, [Device::Touch, Device::Keyboard, Device::Mouse]) {
         let size = if device == Device::Touch { Size::PHONE } else { Size::PROJECTOR };
         let app = App::open(size, "?nodes=3").await?;
         let leader = app.view().await?.leader().expect("the page opens with a leader");

@@ -2,8 +2,9 @@
 
 use std::{fs, path::PathBuf};
 
-use e2e::{Page, Result, Site, Size, app_dir_name, dist_dir, sample, workspace};
+use e2e::{Page, Result, Site, Size, app_dir_name, dist_dir, workspace};
 use serde_json::{Value, json};
+use test_support::sweep;
 
 use crate::host_page::{add_element, open_host_page};
 
@@ -130,13 +131,13 @@ const DESCRIBE_ELEMENT: &str = "async () => {
     return described;
 }";
 
-/// Compares every sixth poster, or all of them if `RAFTGLASS_ALL` is set.
+/// Compares every sixth poster, or all of them if the sweep is full.
 #[tokio::test]
 async fn posters_match_the_initial_state_of_the_element() -> Result {
     let (_site, page) = open_host_page().await?;
     let scenarios = workspace().join("sim/scenarios");
     let (mut compared, mut differences) = (0, Vec::new());
-    for file in sample(&poster_files(), 6) {
+    for file in sweep::one_in(6, poster_files()) {
         let name = file.file_stem().unwrap_or_default().to_string_lossy();
         // Its first card draws the inside of a node, so it has no lanes to compare.
         if ["05", "05-the-ready-loop"].contains(&&*name) {

@@ -2,7 +2,8 @@
 
 use crate::app::App;
 use e2e::moments::NODE_COUNTS;
-use e2e::{Result, Size, sample};
+use e2e::{Result, Size};
+use test_support::sweep;
 
 /// The maximum number of steps from the command to the rejected `MsgApp`.
 const MAX_STEPS: usize = 20;
@@ -37,10 +38,10 @@ fn number_after(labels: &str, name: &str) -> u64 {
     }
 }
 
-/// Uses three and seven nodes, and five too if `RAFTGLASS_ALL` is set.
+/// Uses three and seven nodes, and five too if the sweep is full.
 #[tokio::test]
 async fn a_rejection_stops_four_times_and_its_hint_moves_next_back() -> Result {
-    for nodes in sample(&NODE_COUNTS, 2) {
+    for nodes in sweep::one_in(2, NODE_COUNTS) {
         let app = open_rejection(nodes).await?;
         let append = app.wait_for_label(".message-label", "MsgApp ").await?;
         let index = number_after(&append, " Index ");

@@ -133,7 +133,7 @@ async fn a_parent_of_another_origin_gets_scores_only_if_the_iframe_names_it() ->
 #[tokio::test]
 async fn the_documented_height_shows_the_logs_and_answers_of_an_exam() -> Result {
     let (_site, page) = open_parent().await?;
-    for exam in e2e::sample(&["exam-heart", "exam-etcd", "exam-wrong"], 3) {
+    for exam in test_support::sweep::one_in(3, ["exam-heart", "exam-etcd", "exam-wrong"]) {
         let script = format!(
             "system.record = {{ state: null }};
             const student = await visit('raftglass/embed.html?locale=en&lesson={exam}');

@@ -1,7 +1,8 @@
 //! Tests properties of the whole page: sizes, idleness, languages and focus.
 
 use crate::app::App;
-use e2e::{Page, Result, Site, Size, sample};
+use e2e::{Page, Result, Site, Size};
+use test_support::sweep;
 
 #[tokio::test]
 async fn seven_logs_fit_above_the_time_controls_except_on_a_small_phone() -> Result {
@@ -107,11 +108,11 @@ async fn letters_typed_in_a_field_are_not_shortcuts() -> Result {
     app.finish().await
 }
 
-/// Checks only the light theme, unless `RAFTGLASS_ALL` is set.
+/// Checks only the light theme, unless the sweep is full.
 #[tokio::test]
 async fn sampled_themes_are_accessible_with_open_panels_and_dialogs() -> Result {
     let app = App::open(Size::DESKTOP, "?").await?;
-    for theme in sample(&["light", "dark", "projector"], 3) {
+    for theme in sweep::one_in(3, ["light", "dark", "projector"]) {
         app.visit(&format!("?theme={theme}&colour=1&depth=etcd")).await?;
         app.expect_accessible().await?;
         app.keys(

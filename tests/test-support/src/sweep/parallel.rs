@@ -11,7 +11,7 @@ use std::thread;
 /// Calls `check` with each case, and returns the results in the order of the cases.
 ///
 /// # Panics
-/// Names the first case for which `check` panics, whatever the number of cores.
+/// Names every case for which `check` panics, so that one long run finds them all.
 #[track_caller]
 pub fn map<T: Debug + Send, R: Send>(
     cases: impl IntoIterator<Item = T>,
@@ -25,15 +25,11 @@ pub fn map<T: Debug + Send, R: Send>(
     on_every_core(&|| {
         while let Some((case, result)) = take_case() {
             *result = panic::catch_unwind(AssertUnwindSafe(|| check(case))).ok();
-            if result.is_none() {
-                // All earlier cases have started, so the first failure is still found.
-                while take_case().is_some() {}
-            }
         }
     });
-    if let Some(failed) = results.iter().position(Option::is_none) {
-        panic!("the sweep failed at {}", names[failed]);
-    }
+    let failed = names.iter().zip(&results).filter(|(_, result)| result.is_none());
+    let failed = Vec::from_iter(failed.map(|(name, _)| name.as_str()));
+    assert!(failed.is_empty(), "the sweep failed at {}", failed.join(", "));
     results.into_iter().flatten().collect()
 }
 
@@ -67,8 +63,8 @@ mod tests {
     }
 
     #[test]
-    #[should_panic(expected = "the sweep failed at 700")]
-    fn the_first_failing_case_is_named() {
-        for_each(0..1_000, |case| assert!(case < 700));
+    #[should_panic(expected = "the sweep failed at 300, 700")]
+    fn every_failing_case_is_named() {
+        for_each(0..1_000, |case| assert!(case % 400 != 300));
     }
 }

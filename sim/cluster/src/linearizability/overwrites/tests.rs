@@ -190,7 +190,7 @@ fn is_overwritten(history: &[Operation], read: &Operation) -> bool {
 #[test]
 fn every_alarm_is_a_violation_and_every_overwritten_read_is_an_alarm() {
     let (mut overwritten_reads, mut linearizable) = (0, 0);
-    for seed in 0..u64::from(sweep::cases(40_000)).max(2_000) {
+    for seed in sweep::seeds(40_000) {
         let history = faulty_history(seed);
         let alarm = first_alarm(&history);
         if let Some(position) = alarm {
@@ -210,7 +210,7 @@ fn every_alarm_is_a_violation_and_every_overwritten_read_is_an_alarm() {
 
 #[test]
 fn linearizable_histories_raise_no_alarm_at_any_concurrency() {
-    for seed in 0..u64::from(sweep::cases(1_000)).max(40) {
+    for seed in sweep::seeds(1_000) {
         let overlap = [1, 4, 30, 1_000][seed as usize % 4];
         let history = linearizable_history(&mut Prng::new(seed), 2_000, overlap);
         assert_eq!(first_alarm(&history), None, "seed {seed}");

@@ -56,5 +56,5 @@ fn each_student_has_the_true_points_or_a_warning_with_an_option_that_gives_them(
         left_out[kind] += omissions;
     }
     println!("left out without and with feedback: {left_out:?} of {students:?} students");
-    assert!(!sweep::is_full() || !left_out.contains(&0), "no option was tried");
+    assert!(!sweep::has_known_coverage() || !left_out.contains(&0), "no option was tried");
 }

@@ -10,7 +10,7 @@ const PLAY_MS: [u32; 3] = [0, 1_500, 30_000];
 
 #[test]
 fn a_link_and_a_reload_show_the_same_after_random_actions() {
-    sweep::for_each(0..sweep::size(150).max(15), |seed| {
+    sweep::for_each(sweep::seeds_at_least(15, 150), |seed| {
         let mut rng = Prng::new(seed);
         let start = pick(&mut rng, &["keys=page", "keys=page", "keys=page&nodes=3&depth=etcd"]);
         let (mut tab, mut done) = (Browser::default().open(start), Vec::new());

@@ -28,7 +28,7 @@ fn random_script(rng: &mut Prng) -> String {
 
 #[test]
 fn a_script_gives_the_run_of_the_cli_whatever_was_open() {
-    sweep::for_each(0..sweep::size(300).max(40), |seed| {
+    sweep::for_each(sweep::seeds_at_least(40, 300), |seed| {
         let mut rng = Prng::new(seed);
         let mut store =
             Store::with_options(&pick(&mut rng, &[[("seed", "5")], [("keys", "page")]]));

@@ -52,7 +52,7 @@ fn the_names_of_the_lines_stay_the_same() {
 
 #[test]
 fn a_link_with_wrong_numbers_still_opens() {
-    sweep::for_each(0..sweep::size(200).max(20), |seed| {
+    sweep::for_each(sweep::seeds_at_least(20, 200), |seed| {
         let mut rng = Prng::new(seed);
         let mut tab = Browser::default().open("keys=page");
         for _ in 0..5 {

@@ -152,7 +152,7 @@ fn no_saved_run_disappears_and_the_user_is_told_about_an_unsaved_one() {
         (0..STEPS).for_each(|number| visit.step(number));
     }
     let rarest = coverage.failures.min(coverage.reloaded_branches);
-    if sweep::is_full() {
+    if sweep::has_known_coverage() {
         assert!(rarest >= 5, "{coverage:?}");
     }
 }

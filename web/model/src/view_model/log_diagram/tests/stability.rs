@@ -32,8 +32,7 @@ fn panes(lanes: usize, is_etcd: bool) -> Vec<(Size, bool)> {
         Screen::ALL.map(|it| (it.free_play_pane(lanes, is_etcd), it == Screen::Presentation));
     let others = other_embeds(lanes).into_iter().map(|(_, pane)| pane).chain([SMALL_APP]);
     let all = screens.into_iter().chain(others.map(|pane| (pane, false)));
-    let swept = all.step_by(if sweep::is_full() { 1 } else { 2 });
-    swept
+    sweep::one_in(2, all)
         .map(|((width, height), is_presenting)| (Size::new(width, height), is_presenting))
         .collect()
 }
@@ -268,11 +267,13 @@ impl Film {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test"]
 fn nothing_overlaps_or_jumps_in_a_scenario() {
     assert_still_in_scenarios(&[("depth", "etcd"), ("depth", "paper")]);
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test"]
 fn nothing_overlaps_or_jumps_in_storage_or_with_a_focus() {
     assert_still_in_scenarios(&[("diagram", "storage")]);
     assert_still_in_scenarios(&[("focus-nodes", "1,3")]);

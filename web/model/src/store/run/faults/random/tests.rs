@@ -53,7 +53,10 @@ fn every_fault_is_undone_by_its_inverse_and_the_users_own_stay() {
     });
     let has = |word| commands.iter().flatten().any(|it| it.contains::<&str>(word));
     let kinds = ["crash", "restart", "partition", "whole", "delay=", "fsync="];
-    assert!(!has("heal") && (!sweep::is_full() || kinds.into_iter().all(has)), "{commands:?}");
+    assert!(
+        !has("heal") && (!sweep::has_known_coverage() || kinds.into_iter().all(has)),
+        "{commands:?}"
+    );
 }
 
 #[test]

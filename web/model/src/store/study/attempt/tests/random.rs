@@ -144,7 +144,7 @@ fn no_link_claims_a_better_first_attempt_and_no_result_disappears_unasked() {
             }
         }
         let counts = [coverage.repeated_questions, coverage.finished, coverage.started_again];
-        if sweep::is_full() {
+        if sweep::has_known_coverage() {
             assert!(!counts.contains(&0), "{activity}: {coverage:?}");
         }
     });

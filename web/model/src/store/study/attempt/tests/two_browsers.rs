@@ -235,5 +235,5 @@ fn ticks_and_scores_are_what_the_student_has_done() {
     });
     let counts = |it: &Coverage| [it.ticked_and_asked, it.goals, it.started_again, it.imports];
     let is_covered = |at: usize| coverages.iter().any(|it| counts(it)[at] > 0);
-    assert!(!sweep::is_full() || (0..4).all(is_covered), "{coverages:?}");
+    assert!(!sweep::has_known_coverage() || (0..4).all(is_covered), "{coverages:?}");
 }

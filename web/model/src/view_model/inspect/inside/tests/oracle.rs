@@ -373,7 +373,7 @@ fn check_run(seed: u64, nodes: u64, host: &str) -> BTreeSet<String> {
     let is_async = host.contains("async-writes");
     let settings = format!("nodes={nodes} seed={seed} {host} snapshots=5/0");
     let mut store = at_end(&format!("cluster {settings}\ncampaign 1"));
-    let (mut rng, mut seen) = (Prng::stream(seed, 0), BTreeSet::new());
+    let (mut rng, mut seen) = (Prng::stream(sweep::first_seed() + seed, 0), BTreeSet::new());
     let mut memories = vec![Memory::default(); nodes as usize + 1];
     for _ in 0..sweep::size(2_000) {
         for input in random_inputs(&mut rng, nodes, store.run.leader()) {
@@ -435,7 +435,7 @@ fn every_box_arrow_and_highlight_agrees_with_the_node() {
         (5, "host=etcdserver"),
     ]);
     let seen = sweep::map(cases, |(seed, (nodes, host))| check_run(seed, nodes, host));
-    if sweep::is_full() {
+    if sweep::has_known_coverage() {
         for rare in [
             "Snapshot",
             "snapshot file",

@@ -222,7 +222,7 @@ fn check_run(seed: u64) -> BTreeSet<&'static str> {
 #[test]
 fn the_logs_are_those_that_the_selected_call_finds() {
     let seen = BTreeSet::from_iter(sweep::map(sweep::seeds(12), check_run).into_iter().flatten());
-    if sweep::is_full() {
+    if sweep::has_known_coverage() {
         let compared = "matchTerm findConflict lastIndex term isUpToDate truncateAndAppend commitTo \
             MaybeUpdate maybeSendAppend reset raftLog.restore raftLog.appliedTo";
         assert_eq!(Vec::from_iter(compared.split(' ').filter(|it| !seen.contains(it))), [""; 0]);

@@ -253,7 +253,7 @@ fn no_statement_about_the_present_contradicts_the_picture() {
         kinds
     });
     let kinds = BTreeSet::from_iter(kinds.into_iter().flatten());
-    if sweep::is_full() {
+    if sweep::has_known_coverage() {
         assert_eq!(
             Vec::from_iter(kinds),
             ["committed", "count", "no messages", "past", "quiet", "result"]
