@@ -256,6 +256,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "takes long: cargo xtask test"]
     fn a_link_opens_without_its_final_underscore_or_with_a_full_stop() {
         let mut encoded = (0..).map(|seed| link(&format!("cluster seed={seed}")).encode().unwrap());
         let whole = encoded.find(|text| text.ends_with('_')).unwrap();

@@ -18,6 +18,7 @@ fn has_text(poster: &str, text: &str) -> bool {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test"]
 fn scenario_posters_show_every_node_and_the_last_index() {
     for id in library::ALL {
         let source = library::source(id).expect(id);

@@ -3,6 +3,7 @@
 use std::{fs, path::Path, process::Command};
 
 #[test]
+#[ignore = "takes long: cargo xtask test"]
 fn small_posters_are_written_for_lessons_challenges_and_scenarios() {
     let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).join("posters");
     let _ = fs::remove_dir_all(&directory);

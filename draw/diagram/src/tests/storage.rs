@@ -94,6 +94,7 @@ fn an_open_question_hides_the_move_and_what_a_crash_loses() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test"]
 fn a_write_changes_the_opened_follower_at_most_once_and_to_the_first_that_gets_it() {
     for nodes in [3, 5, 9] {
         let mut run = elected_cluster(nodes);
@@ -117,6 +118,7 @@ fn a_write_changes_the_opened_follower_at_most_once_and_to_the_first_that_gets_i
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test"]
 fn five_presented_nodes_have_19_px_for_every_text_and_a_count() {
     let mut run = elected_cluster(5);
     let leader = leader(&run);

@@ -111,6 +111,7 @@ fn an_append_below_the_commit_index_is_neither_checked_nor_appended() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test"]
 fn every_step_of_the_misleading_scripts_is_drawn_truly() {
     let faults = sweep::map(misleading::SCRIPTS, |(name, source)| {
         let (mut run, mut oracle, mut faults) = (run_to_end(source), Oracle::default(), Vec::new());

@@ -443,6 +443,7 @@ fn unprinted_commands(store: &mut Store) -> (usize, Vec<String>) {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test"]
 fn a_prepared_lecture_prints_the_commands_that_its_texts_name() {
     for lecture in path::lectures() {
         let (named, missing) = unprinted_commands(&mut in_lecture(lecture.name, Locale::EN));

@@ -12,6 +12,7 @@ fn press(tab: &mut Tab, key: &str) {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test"]
 fn the_arrow_keys_show_the_same_slides_as_page_down_and_page_up() {
     let own = share::my_lecture_url(&composed(&Browser::default()).store).unwrap();
     for url in [&own, "present&path=lecture-1", "present&path=01"] {

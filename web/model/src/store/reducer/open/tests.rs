@@ -166,6 +166,7 @@ fn an_oversized_script_is_rejected_with_a_notice() {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test"]
 fn a_long_trace_never_goes_into_the_text_box() {
     let header = r#"{"trace":"raftglass","version":1,"nodes":[{"node":1}]}"#;
     let padding = "\n".repeat(2 << 20);

@@ -101,6 +101,7 @@ fn check_call(store: &Store, call: &Call, at: &str) -> BTreeSet<String> {
 }
 
 #[test]
+#[ignore = "takes long: cargo xtask test"]
 fn each_variable_has_its_recorded_value_and_none_appears_before_its_line() {
     let seen = sweep::map(sweep::seeds(6), |seed| {
         let (mut store, mut seen) = (random_run(seed, 700), BTreeSet::new());
