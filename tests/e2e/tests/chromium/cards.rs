@@ -9,8 +9,12 @@ use font::Font;
 use serde::Deserialize;
 use std::collections::BTreeSet;
 use test_support::panes::Screen;
+use test_support::sweep;
 
 pub(crate) const MEASURE: &str = include_str!("cards.js");
+
+/// The number of walks: one for each screen, one in Chinese, and one in an embed on a phone.
+const WALKS: usize = Screen::ALL.len() + 2;
 
 /// The layout works in whole pixels.
 const ROUNDING: f64 = 0.5;
@@ -91,28 +95,36 @@ async fn measure(
 test_each_screen!(the_glyphs_fit_their_boxes_and_the_buttons_are_in_reach);
 
 async fn the_glyphs_fit_their_boxes_and_the_buttons_are_in_reach(screen: Screen) -> Result {
-    check_every_card(window(screen), "en").await
+    check_cards(screen as usize, window(screen), "en").await
 }
 
 #[tokio::test]
 async fn the_chinese_glyphs_fit_their_boxes_and_the_buttons_are_in_reach() -> Result {
-    check_every_card(window(Screen::App), "zh").await
+    check_cards(WALKS - 2, window(Screen::App), "zh").await
 }
 
 #[tokio::test]
 async fn an_embed_on_a_phone_shows_each_question_with_its_options() -> Result {
-    check_every_card((PHONE_EMBED, "embed.html?"), "en").await
+    check_cards(WALKS - 1, (PHONE_EMBED, "embed.html?"), "en").await
 }
 
-async fn check_every_card(window: (Size, &str), locale: &str) -> Result {
+/// Returns the lessons of a walk. In a sample, the walks share the lessons, so that each is in one.
+fn lessons_of(walk: usize) -> Vec<String> {
     let entries = std::fs::read_dir(e2e::workspace().join("lessons")).expect("it exists").flatten();
     let directories = entries.filter(|entry| entry.path().is_dir());
-    let lessons =
-        BTreeSet::from_iter(directories.filter_map(|it| it.file_name().into_string().ok()));
+    let mut lessons =
+        Vec::from_iter(directories.filter_map(|it| it.file_name().into_string().ok()));
+    lessons.sort();
+    lessons.rotate_left(walk);
+    sweep::one_in(WALKS, lessons).collect()
+}
+
+async fn check_cards(walk: usize, window: (Size, &str), locale: &str) -> Result {
+    let lessons = lessons_of(walk);
     let app = App::open(Size::DESKTOP, "?").await?;
     let (mut texts, mut faults, mut scrolling) = (0, BTreeSet::new(), BTreeSet::new());
-    for lesson in lessons {
-        for (card, view) in (1..).zip(measure(&app, window, locale, &lesson).await?) {
+    for lesson in &lessons {
+        for (card, view) in (1..).zip(measure(&app, window, locale, lesson).await?) {
             texts += view.texts.len();
             if view.hides_last_line {
                 scrolling.insert(format!("{lesson} card {card}"));
@@ -134,8 +146,10 @@ async fn check_every_card(window: (Size, &str), locale: &str) -> Result {
     } else if window.0 == PHONE_EMBED {
         long_texts.extend(LONG_SUMMARIES.into_iter().chain(LONG_EMBEDDED_CARDS));
     }
+    let is_walked = |card: &&str| lessons.iter().any(|it| card.starts_with(&format!("{it} ")));
+    long_texts.retain(|card| sweep::is_full() || is_walked(card));
     assert_eq!(BTreeSet::from_iter(scrolling.iter().map(String::as_str)), long_texts);
-    assert!(texts > 1_000, "only {texts} texts");
+    assert!(texts > 32 * lessons.len(), "only {texts} texts");
     assert!(faults.is_empty(), "{}", Vec::from_iter(faults).join("\n"));
     app.finish().await
 }
