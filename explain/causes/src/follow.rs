@@ -141,7 +141,8 @@ impl Journey {
             (Some(Election::Next), _) => Self::of(timeline, target, reach).is_some(),
             (Some(Election::Of(candidate)), _) => election::has_campaigned(timeline, candidate),
             (None, Some(EntryId { index, term })) => {
-                let append = first_append(&mut Past::new(timeline), (index, term), position);
+                let past = &mut Past::new(timeline);
+                let append = first_append(past, (index, term), Some(&target.command), position);
                 append.is_some_and(|it| it.call.is_some())
             }
             (None, None) => true,
@@ -160,7 +161,9 @@ impl Journey {
             });
         }
         let outcome = match target.entry {
-            Some(entry) => Outcome::Appended(entry, walk.proposal_of(entry, position)?),
+            Some(entry) => {
+                Outcome::Appended(entry, walk.proposal_of(entry, &target.command, position)?)
+            }
             None => walk.proposal_at(position)?,
         };
         let (entry, ending) = match outcome {

@@ -23,8 +23,14 @@ pub(super) enum Outcome {
 impl Walk<'_> {
     /// Adds the stops up to the creation of an entry, by following its causes backward. Returns
     /// the call of `appendEntry`.
-    pub(super) fn proposal_of(&mut self, entry: EntryId, position: usize) -> Option<CallRef> {
-        let mut effect = first_append(self.past, (entry.index, entry.term), position)?;
+    pub(super) fn proposal_of(
+        &mut self,
+        entry: EntryId,
+        command: &str,
+        position: usize,
+    ) -> Option<CallRef> {
+        let mut effect =
+            first_append(self.past, (entry.index, entry.term), Some(command), position)?;
         let append = CallRef { position: effect.position, index: effect.call? };
         self.add(append, Line::Calling(function::append), Happening::Appended);
         while let Some(call) = self.part_of_proposal(effect) {

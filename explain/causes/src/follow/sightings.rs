@@ -5,7 +5,7 @@ use crate::past::Past;
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent, TruncateReason};
 use cluster::input::MessageId;
 use cluster::view::{HostStage, MessageView};
-use raft_core::{EntryId, Index, MessageType, NodeId};
+use raft_core::{Entry, EntryId, Index, MessageType, NodeId, Payload};
 use timeline::lab::Lab;
 
 /// Something that a node did with the entry.
@@ -59,6 +59,8 @@ pub(super) struct Sighting {
 /// The sightings of an entry on all nodes, in order.
 pub(super) struct Sightings {
     entry: EntryId,
+    /// The entry's data. If a rule is off, another leader's entry can have the same index and term.
+    data: Option<Payload>,
     /// The node that created the entry.
     leader: NodeId,
     /// The position of the step in which it did.
@@ -85,6 +87,7 @@ impl Sightings {
         let (all, holders) = (Vec::new(), vec![leader]);
         let mut seen = Sightings {
             entry,
+            data: None,
             leader,
             start,
             chosen: chosen.filter(|it| *it != leader),
@@ -96,6 +99,10 @@ impl Sightings {
         let mut lab = past.lab(start - 1);
         for (position, input) in past.inputs(start..usize::MAX) {
             let (events, mut arrival) = (lab.apply(&input), None);
+            if position == start {
+                let created = lab.cluster().and_then(|it| it.entry(leader, entry.index));
+                seen.data = created.filter(|it| it.id() == entry).map(|it| it.data.clone());
+            }
             for (at, event) in events.iter().enumerate() {
                 if let Event::Network(NetworkEvent::Delivered { message }) = event {
                     arrival = Some(message);
@@ -282,7 +289,9 @@ impl Sightings {
 
     fn is_in(&self, message: &MessageView) -> bool {
         let mut entries = message.text.message().entries.iter();
-        message.kind == MessageType::MsgApp && entries.any(|it| it.id() == self.entry)
+        let has_data = |entry: &Entry| self.data.as_ref().is_none_or(|data| *data == entry.data);
+        message.kind == MessageType::MsgApp
+            && entries.any(|it| it.id() == self.entry && has_data(it))
     }
 
     fn ending_at(&self, position: usize, lab: &Lab) -> Ending {

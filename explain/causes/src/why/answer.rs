@@ -251,7 +251,8 @@ impl Answer {
         });
         let changed = self.change.as_ref().map_or(0, |it| it.position);
         let entry = entry_of(past, self.watch, changed);
-        let append = entry.and_then(|entry| Some((first_append(past, entry, changed)?, entry.0)));
+        let append =
+            entry.and_then(|entry| Some((first_append(past, entry, None, changed)?, entry.0)));
         let fault = fault.map(|(position, flight)| {
             let (node, call) = (flight.to, None);
             (Effect { position, node, call }, Relevance::EndOfFault(flight))

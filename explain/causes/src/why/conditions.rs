@@ -60,10 +60,12 @@ pub(super) fn entry_of(past: &mut Past, watch: Watch, position: usize) -> Option
     Some((index, term))
 }
 
-/// Returns the step in which the leader of an entry's term appended it, up to `position`.
+/// Returns the step in which the leader of an entry's term appended it, up to `position`. If the
+/// term has several leaders, `text` tells their entries apart.
 pub(crate) fn first_append(
     past: &mut Past,
     (index, term): (Index, Term),
+    text: Option<&str>,
     position: usize,
 ) -> Option<Effect> {
     let chronicle = past.timeline().chronicle();
@@ -74,6 +76,7 @@ pub(crate) fn first_append(
     };
     // A term has several leaders only if a rule is off.
     let leaders = Vec::from_iter(chronicle.nodes().filter_map(elected));
+    let text = text.filter(|_| leaders.len() > 1);
     leaders.into_iter().find_map(|(node, elected)| {
         let variable = Variable::Entry(index);
         let mut scan = Scan {
@@ -86,7 +89,11 @@ pub(crate) fn first_append(
                 break change?;
             }
         };
-        let is_created = change.after == Reading::Entry(term);
+        let has_text = |text: &str| {
+            let entries = past.lab(change.position).entries(node, index..=index);
+            entries.iter().any(|it| *it.text == *text)
+        };
+        let is_created = change.after == Reading::Entry(term) && text.is_none_or(has_text);
         let call = past.step(change.position).calls.named(function::appendEntry).next_back();
         is_created.then_some(Effect { position: change.position, node, call })
     })

@@ -17,6 +17,8 @@ use timeline::{Timeline, Variable};
 
 /// The number of random runs in a full sweep.
 const RUNS: u64 = 500;
+/// The runs in which two leaders of one term append different entries at the same index.
+const WITH_TWO_LEADERS: [u64; 2] = [1_373, 3_539];
 /// The number of inputs of a random run that are used.
 const RUN_LENGTH: usize = 500;
 /// The number of entries and elections of a run that are followed, at most.
@@ -138,7 +140,7 @@ fn audit(name: &str, mut run: Timeline) -> (Audit, BTreeSet<Key>) {
 
 #[test]
 fn follow_and_why_not_yet_say_nothing_false_or_secondary_on_random_runs() {
-    let audits = sweep::map(sweep::seeds(RUNS), |seed| {
+    let audits = sweep::map(sweep::seeds(RUNS).chain(WITH_TWO_LEADERS), |seed| {
         let (lab, inputs) = random_run(seed, crate::random_runs::Hosts::Random);
         let mut run = Timeline::new(lab);
         run.set_checkpoint_gap(50);
@@ -150,7 +152,7 @@ fn follow_and_why_not_yet_say_nothing_false_or_secondary_on_random_runs() {
     let used = BTreeSet::from_iter(audits.iter().flat_map(|(_, used)| used).copied());
     let faults = Audit::from_iter(audits.into_iter().map(|(audit, _)| audit));
     faults.assert_clean();
-    if sweep::is_full() {
+    if sweep::has_known_coverage() {
         faults.assert_reached(&[
             TOLD_OBSTACLE_RECIPIENT_DOWN,
             TOLD_OBSTACLE_REJECTION,
