@@ -19,6 +19,9 @@ use trace::recording::Recording;
 /// The number of random runs that are exported.
 const RUNS: u64 = 12;
 
+/// The runs with a node that joins later, and with a pre-candidate that loses in its leader's term.
+const ONCE_FALSE: [u64; 2] = [169, 177];
+
 /// Returns the reports about the events of a trace, by their virtual time.
 fn narrate(trace: &str) -> BTreeMap<u64, Vec<Report>> {
     let recording = Recording::open(trace).expect("an exported trace is valid");
@@ -38,7 +41,8 @@ fn narrate(trace: &str) -> BTreeMap<u64, Vec<Report>> {
 fn every_report_about_a_trace_is_true_of_the_run_at_that_time() {
     let (mut judged, mut refuted) = (0, BTreeMap::new());
     // The runs with the remaining seeds disable rules, which a trace does not record.
-    for seed in sweep::seeds(RUNS * 3 / 2).filter(|seed| seed % 3 != 2) {
+    let seeds = sweep::seeds(RUNS * 3 / 2).filter(|seed| seed % 3 != 2);
+    for seed in seeds.chain(ONCE_FALSE) {
         let (lab, inputs) = random_run(seed, Hosts::Plain);
         let mut timeline = Timeline::new(lab.clone());
         let is_accepted = |input: &Input| timeline.push(input.clone()).is_ok();
@@ -67,10 +71,10 @@ fn every_report_about_a_trace_is_true_of_the_run_at_that_time() {
         }
         for (at, reports) in open {
             for Report { mut sentences, args, .. } in reports {
-                // If a trace has no end for a message, the loss is reported when it is sent.
+                // A message that never arrives can be reported as lost at any time after it is sent.
                 let judge = Judge::new(&oracle, &args);
                 let is_meant =
-                    |(sent, message): &(u64, _)| *sent == at && judge.names_link_and_type(message);
+                    |(sent, message): &(u64, _)| *sent <= at && judge.names_link_and_type(message);
                 sentences.retain(|it| *it != TOLD_LOST || !undelivered.values().any(is_meant));
                 let example = format!("seed {seed} at {at} ms: {args:?}");
                 refuted.extend(sentences.iter().map(|it| (it.as_str(), example.clone())));

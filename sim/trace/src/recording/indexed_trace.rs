@@ -24,7 +24,7 @@ pub(super) struct IndexedTrace {
     pub(super) parsed: ParsedTrace,
     /// The runs in the file. There is at least one.
     pub(super) runs: Vec<Run>,
-    /// The initial configuration of each run, in which every node of the run is a voter.
+    /// The initial configuration of each run.
     configs: Vec<ConfState>,
     /// One link per record.
     links: Vec<MessageLink>,
@@ -274,12 +274,15 @@ impl Oddities {
     }
 }
 
-/// Returns the configuration in which every node of a run is a voter.
+/// Returns the configuration in which every node of a run is a voter, except those that start after
+/// a header without them.
 fn all_voters(run: &Run, records: &[Record]) -> ConfState {
     let records = &records[run.records.clone()];
+    let joins_later =
+        |first: &Record| !run.nodes.is_empty() && matches!(first.what, RecordKind::Start { .. });
     let takes_part = |id: &u64| {
         run.nodes.iter().any(|node| node.node == *id)
-            || records.iter().any(|record| record.node == *id)
+            || records.iter().find(|record| record.node == *id).is_some_and(|it| !joins_later(it))
     };
     let ids: Vec<_> = (1..=cluster::MAX_NODES as u64).filter(takes_part).collect();
     ConfState::from_voters(ids)

@@ -160,8 +160,8 @@ impl Node {
         self.votes.clear();
     }
 
-    /// Sets the role of this node, whose id is `id`, and updates whether it sees itself as the
-    /// leader. A change of role clears the votes that it received.
+    /// Sets the role of this node, whose id is `id`, and updates the leader that it knows. A
+    /// change of role clears the votes that it received.
     pub(super) fn set_role(&mut self, id: NodeId, role: StateType) {
         if role != self.role {
             self.votes.clear();
@@ -169,8 +169,8 @@ impl Node {
         self.role = role;
         match role {
             StateType::Leader => self.lead = id,
-            _ if self.lead == id => self.lead = 0,
-            _ => {}
+            StateType::Follower if self.lead != id => {}
+            _ => self.lead = 0,
         }
     }
 
