@@ -264,21 +264,28 @@ pub(super) fn with_abandoned_writes(
     let Some(cluster) = step.lab.cluster().filter(|_| node.role == StateType::Leader) else {
         return draft;
     };
-    let ended = indexes.filter_map(|index| {
+    let writes = indexes.filter_map(|index| {
         let id = RequestId::of_write(cluster.entry(node.id, index)?)?;
-        let is_first_copy = cluster.request_commit_index(id) == Some(index);
-        (is_first_copy && cluster.request_wait(id).is_none()).then_some((index, id))
+        cluster.request_wait(id).is_none().then_some((index, id))
     });
-    let ended = Vec::from_iter(ended);
+    let ended = Vec::from_iter(writes);
     if ended.is_empty() {
         return draft;
     }
     let finished = cluster.finished_requests(RECENT_REQUESTS);
-    let mut abandoned = ended.into_iter().filter_map(|(index, id)| {
-        let view = finished.iter().find(|view| view.id == id)?;
-        let is_unknown = matches!(view.ending.as_ref()?.outcome, RequestOutcome::Unknown { .. });
-        is_unknown.then_some((index, view))
-    });
+    let mut abandoned = Vec::new();
+    for (index, id) in ended {
+        let view = finished.iter().find(|view| view.id == id);
+        // Without the outcome of every write, the first one and the count could be wrong.
+        let (Some(view), Some(first_copy)) = (view, cluster.request_commit_index(id)) else {
+            return draft;
+        };
+        let outcome = view.ending.as_ref().map(|it| &it.outcome);
+        if first_copy == index && matches!(outcome, Some(RequestOutcome::Unknown { .. })) {
+            abandoned.push((index, view));
+        }
+    }
+    let mut abandoned = abandoned.into_iter();
     let Some((write_index, view)) = abandoned.next() else {
         return draft;
     };

@@ -1,7 +1,7 @@
 //! Checks the narration of random and shipped runs against an oracle that shares no logic with it.
 //!
 //! Every sentence of every report must be true, and every notable event must be reported after its
-//! causes. The environment variable `FROM` sets the first seed of the random runs.
+//! causes.
 
 mod audit;
 mod bursts;
@@ -31,8 +31,8 @@ use narration::i18n::Locale;
 use oracle::Oracle;
 use random_runs::Hosts;
 use random_runs::InputMix;
+use std::fs;
 use std::path::{Path, PathBuf};
-use std::{env, fs};
 use test_support::{misleading, sweep};
 use timeline::lab::Lab;
 
@@ -62,14 +62,6 @@ const RARE_SEEDS: [(u64, &str); 16] = [
     (9_888, "a write is appended and replaced in one step"),
 ];
 
-/// Reads a number from the environment variable `name`, or returns `default` if it is not set.
-fn env_number(name: &str, default: u64) -> u64 {
-    env::var(name).map_or(default, |text| {
-        let number = text.parse();
-        number.unwrap_or_else(|_| panic!("{name}: expected a number, found {text:?}"))
-    })
-}
-
 /// Returns the initial state and the inputs of a random run.
 fn random_run(seed: u64, hosts: Hosts) -> (Lab, Vec<Input>) {
     let mix = InputMix::ALL[seed as usize % InputMix::ALL.len()];
@@ -88,8 +80,7 @@ fn audit_seeds(seeds: impl Iterator<Item = u64>, hosts: Hosts) -> Audit {
 
 #[test]
 fn random_runs_have_no_false_sentence_and_no_missing_event() {
-    let from = env_number("FROM", 0);
-    let audit = audit_seeds(from..from + sweep::size(RUNS), Hosts::Random);
+    let audit = audit_seeds(sweep::seeds(RUNS), Hosts::Random);
     audit.assert_clean();
     assert!(audit.decisions > 0, "no call changed a Progress");
 }
@@ -111,8 +102,8 @@ fn runs_without_the_no_op_have_no_false_sentence_and_no_missing_event() {
 
 #[test]
 fn runs_with_steady_writes_have_no_false_sentence_and_no_missing_event() {
-    let from = env_number("FROM", 0);
-    let audit = Audit::of_sweep(from..from + sweep::size(RUNS / 4), |audit, seed| {
+    // In run 34, hundreds of requests end before the first of them is committed.
+    let audit = Audit::of_sweep(sweep::seeds(RUNS / 4).chain([34]), |audit, seed| {
         // The odd seeds have asynchronous writes, which exclude etcd's server.
         let hosts = if seed % 2 == 1 { Hosts::WithGroupCommit } else { Hosts::Random };
         let (cluster, inputs) =
@@ -174,6 +165,7 @@ const RARE_SCRIPTS: [(&str, &str); 12] = [
 ];
 
 #[test]
+#[ignore = "takes long: cargo xtask test"]
 fn rare_scripts_have_no_false_sentence_and_no_missing_event() {
     let mut audit = Audit::default();
     for (name, source) in RARE_SCRIPTS.into_iter().chain(misleading::SCRIPTS) {
