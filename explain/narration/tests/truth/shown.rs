@@ -160,13 +160,26 @@ impl Merged<'_> {
         match sentence {
             SEVERAL_ATTEMPTS => self.count("attempts") == Some(self.requests().len()),
             SEVERAL_STEPS => {
-                let is_similar =
-                    |step: &&Judged| step.singles.iter().any(|it| it.sentences[0] == headline);
+                let is_similar = |step: &&Judged| step.singles.iter().any(|it| self.resembles(it));
                 self.count("skipped") == Some(self.steps.iter().filter(is_similar).count() - 1)
+            }
+            // Only the leader's report has this general rule, which names no node.
+            TOLD_VOTERS_WHY | TOLD_JOINT_WHY => {
+                let mut singles = self.steps.iter().flat_map(|step| &step.singles);
+                singles.any(|it| it.sentences.contains(&sentence))
             }
             _ if sentence == headline && !self.counts_its_values(wording) => false,
             _ => self.holds_for_each_member(sentence, wording),
         }
+    }
+
+    /// Returns whether `single` has the same headline about the same node. A heartbeat is routine,
+    /// so it is in no series.
+    fn resembles(&self, single: &Report) -> bool {
+        let is_heartbeat = single.arg("message").is_some_and(|it| it.contains("eartbeat"));
+        !is_heartbeat
+            && single.sentences[0] == self.report.sentences[0]
+            && single.arg("node") == self.report.arg("node")
     }
 
     fn holds_for_each_member(&self, sentence: Key, wording: &str) -> bool {
@@ -262,7 +275,11 @@ impl Merged<'_> {
                 _ => None,
             }
         });
-        told.collect()
+        // A series of the user's requests leaves out the steady writes between them.
+        let told = Vec::from_iter(told);
+        let is_steady = |(request, _): &(RequestId, String)| request.is_steady_write();
+        let ends_steadily = told.last().is_some_and(is_steady);
+        told.into_iter().filter(|it| ends_steadily || !is_steady(it)).collect()
     }
 
     /// Counts the proposals that reach the report's node.
@@ -276,6 +293,9 @@ impl Merged<'_> {
             )
             | Event::Log(ConfChangeProposed { node, .. } | ConfChangeDropped { node, .. }) => {
                 self.is_own_node(*node)
+            }
+            Event::Node(NodeEvent::ProposalCancelled { node, .. }) => {
+                self.report.sentences[0] == TOLD_CANCELLED && self.is_own_node(*node)
             }
             Event::Network(NetworkEvent::Delivered { message }) => {
                 message.kind == MessageType::MsgProp && self.is_own_node(message.to)

@@ -98,7 +98,11 @@ pub(super) const CHECKS: Checks = &[
     }),
     (&[TOLD_MATCH_REACHES_QUORUM], |j| {
         let (leader, last) = (j.history("node"), j.number("last"));
-        leader.commit == last && j.holders_are_quorum(|id| leader.acknowledged_by(id) >= last)
+        // A leader starts with its own `Match` at the end of the log that it was elected with.
+        let node = j.node("node");
+        let is_inherited = j.oracle.entry_at(node.id, last).is_some_and(|it| it.term < node.term);
+        let has_it = |id| leader.acknowledged_by(id) >= last || id == node.id && is_inherited;
+        leader.commit == last && j.holders_are_quorum(has_it)
     }),
     (&[TOLD_SNAPSHOT_APPLIES], |j| {
         let last = j.number("last");

@@ -2,7 +2,9 @@
 
 use super::{ASSERTS_NOTHING, Checks, Judge, is_leader};
 use crate::oracle::{EntryId, voters};
-use cluster::event::{Event, LogEvent, MachineEvent, NodeEvent, StateAtCrash, TruncateReason};
+use cluster::event::{
+    Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent, StateAtCrash, TruncateReason,
+};
 use cluster::input::{Input, NetworkInput, NodeInput};
 use cluster::view::{Durability, MessageView};
 use i18n::keys::*;
@@ -218,8 +220,12 @@ pub(super) const CHECKS: Checks = &[
     }),
     // The text is the description of an event, which is judged with the other details.
     (&[TOLD_PLAIN], |j| {
-        j.oracle.events.iter().any(|event| {
-            let text = narration::events::describe_event(Locale::EN, event).text;
+        j.oracle.events.iter().cloned().any(|mut event| {
+            // A trace does not record who has duplicated a message.
+            if let Event::Network(NetworkEvent::Duplicated { chance, .. }) = &mut event {
+                *chance = false;
+            }
+            let text = narration::events::describe_event(Locale::EN, &event).text;
             let in_view =
                 |depth| narration::format::event_text(Locale::EN, depth, &text) == j.text("text");
             narration::format::Depth::ALL.into_iter().any(in_view)

@@ -34,11 +34,15 @@ impl Judge<'_> {
 
     /// Returns whether a request has arrived whose log `is_behind` that of the voter, or is not.
     fn gets_request(&self, is_behind: bool) -> bool {
-        let own = self.node("node").log;
+        // A later message of the same step can have changed the log.
+        let earlier = self.is_batch().then(|| self.before("node").log);
+        let logs = || earlier.into_iter().chain([self.node("node").log]);
         self.has_crashed()
             || happened!(self, Network(NetworkEvent::Delivered { message })
             if (message.from, message.to) == (self.id("peer"), self.id("node"))
-                && ((message.log_term, message.index) < (own.last_term, own.last)) == is_behind)
+                && logs().any(|own| {
+                    ((message.log_term, message.index) < (own.last_term, own.last)) == is_behind
+                }))
     }
 
     fn starts_campaign(&self) -> bool {

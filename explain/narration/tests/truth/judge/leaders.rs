@@ -104,7 +104,13 @@ pub(super) const CHECKS: Checks = &[
         j.state_confirms(j.before("node").lead_transferee == j.id("peer"))
     }),
     (&[TOLD_TRANSFER_NO_LEADER], |j| j.state_confirms(j.node("node").lead == 0)),
-    (&[TOLD_TRANSFER_STALE], |j| j.delivered("peer", "node", |m| m.term < j.node("node").term)),
+    (&[TOLD_TRANSFER_STALE], |j| {
+        // A follower that forwards the request leaves the target of the transfer in `From`.
+        let node = j.node("node");
+        j.oracle
+            .delivered_messages()
+            .any(|m| (m.text.message().from, m.to) == (j.id("peer"), node.id) && m.term < node.term)
+    }),
     (&[TOLD_TRANSFER_ABORTED], |j| {
         j.state_confirms(
             j.before("leader").lead_transferee == j.id("peer")

@@ -136,7 +136,12 @@ pub(super) const CHECKS: Checks = &[
             && j.state_confirms(now.host.blocked_proposals > 0 && now.log.last == before.log.last)
     }),
     (&[TOLD_BLOCKED_LEADERLESS], |j| j.node("node").lead == 0),
-    (&[TOLD_BLOCKED_REMOVED], |j| j.node("node").lead != 0 && j.history("node").was_removed),
+    (&[TOLD_BLOCKED_REMOVED], |j| {
+        // A node that is a member again accepts proposals once its leader changes.
+        let node = j.node("node");
+        let is_member = voters(&node.config, |id| id == node.id).len() == 1 || node.is_learner;
+        j.history("node").was_removed && (node.lead != 0 || !is_member)
+    }),
     (&[TOLD_BLOCKED_BEHIND], |j| j.state_confirms(j.before("node").host.blocked_proposals > 0)),
     (&[TOLD_UNBLOCKED], |j| {
         let (now, before) = (j.node("node"), j.before("node"));

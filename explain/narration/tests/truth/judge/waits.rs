@@ -111,6 +111,8 @@ impl Judge<'_> {
 
     /// Returns whether `id`, if left alone, finishes an fsync before it sends the response.
     fn responds_after_fsync(&self, id: NodeId) -> bool {
+        let mut queued = self.oracle.queues(id);
+        queued.retain(|it| it.to == self.id("node") && self.is_response(it.kind));
         let mut lab = self.oracle.lab.clone();
         let preparation = [
             Input::SetClock { on: true },
@@ -125,16 +127,13 @@ impl Judge<'_> {
                 (node == id).then_some(true)
             }
             Event::Network(NetworkEvent::Sent { message }) => {
-                (message.from == id && self.is_awaited(&message)).then_some(false)
+                // A node that resumes can first respond to a message from its inbox.
+                let is_queued = queued.iter().any(|it| it.kind == message.kind);
+                (message.from == id && is_queued && self.is_awaited(&message)).then_some(false)
             }
             _ => None,
         });
-        let is_queued = self
-            .oracle
-            .queues(id)
-            .iter()
-            .any(|it| it.to == self.id("node") && self.is_response(it.kind));
-        is_queued && first != Some(false)
+        !queued.is_empty() && first != Some(false)
     }
 
     /// Returns whether the leader `node` counts `voter` for the entry at `index`. From its election

@@ -1,13 +1,23 @@
 //! Keeps the oracle's copies of the logs up to date, and derives from them what is committed.
 
 use super::{Oracle, Receipt};
-use cluster::event::{Event, MachineEvent, NetworkEvent, NodeEvent};
+use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::view::{Durability, EntryView, MessageView};
 use raft_core::{Index, MessageType, NodeId, StateType, Term};
 
 impl Oracle {
     /// Updates the leaders, the logs and the committed entries after a step.
     pub(super) fn update(&mut self) {
+        // A leader can apply a membership change and crash in the same step.
+        for event in &self.events {
+            if let Event::Log(LogEvent::ConfChanged { node, config, .. }) = event
+                && let Some(before) = self.before.iter().find(|it| it.id == *node)
+                && before.role == StateType::Leader
+                && self.nodes.iter().any(|it| it.id == *node && !it.up)
+            {
+                self.leaders.insert(before.term, (*node, config.clone()));
+            }
+        }
         for node in &self.nodes {
             if node.up && node.role == StateType::Leader {
                 self.leaders.insert(node.term, (node.id, node.config.clone()));
