@@ -118,7 +118,10 @@ impl Start {
             None => leader_at(run),
         };
         let nodes = run.lab().node_summaries();
-        let voters = &nodes[leader as usize - 1].config.voters;
+        // A node that is down shows the members on its disk, which can be older.
+        let running = nodes.iter().filter(|it| it.up);
+        let informed = running.max_by_key(|it| (it.id == leader, it.log.applied));
+        let voters = &informed.unwrap_or(&nodes[leader as usize - 1]).config.voters;
         let is_removed =
             |id: &NodeId| !voters.contains(id) && !named.contains(&Fault::Removal(*id));
         let removed = Vec::from_iter(nodes.iter().map(|it| it.id).filter(is_removed));
@@ -237,8 +240,8 @@ fn check(seed: u64) -> usize {
 
 #[test]
 fn the_faults_that_a_period_names_reproduce_it_and_no_fewer_do() {
-    let seeds = sweep::seeds(200);
-    let periods: usize = sweep::map(seeds.clone(), check).into_iter().sum();
-    println!("{periods} periods in {} runs", seeds.end);
-    assert!(2 * periods as u64 > seeds.end, "only {periods} periods");
+    let counts = sweep::map(sweep::seeds(200).chain([289]), check);
+    let periods: usize = counts.iter().sum();
+    println!("{periods} periods in {} runs", counts.len());
+    assert!(2 * periods > counts.len(), "only {periods} periods");
 }

@@ -92,7 +92,7 @@ fn causes(script: &str) -> Vec<(String, Vec<u64>)> {
 
 #[test]
 fn a_period_names_the_harmful_fault_and_neither_of_two_harmless_ones() {
-    sweep::for_each(sweep::seeds(3 * HARMS.len() as u64), |seed| {
+    sweep::for_each(sweep::seeds(3 * HARMS.len() as u64).chain([122]), |seed| {
         let (rng, harm) = (&mut Prng::stream(seed, 1), &HARMS[seed as usize % HARMS.len()]);
         let first = rng.below(5);
         let id = |letter| ("LABCD".find(letter).unwrap() as u64 + first) % 5 + 1;
@@ -120,14 +120,16 @@ fn a_period_names_the_harmful_fault_and_neither_of_two_harmless_ones() {
         };
         let (found, expected) = (causes(&script(harm.fault)), with_ids(harm.cause));
         let bystander = with_ids("nD");
-        // A fault on D is no longer harmless once the client has moved there.
+        // A fault on D is no longer harmless once D leads, or the client has moved there.
+        let election = with_ids("Electing nD");
+        let before_it_leads = found.split_inclusive(|it| it.0.contains(&election)).next();
         let blames_bystander = |(cause, nodes): &(String, Vec<u64>)| {
             !nodes.contains(&id('D'))
                 && cause.split("Electing").next().unwrap().contains(&bystander)
         };
         assert!(
             found.first().is_some_and(|it| it.0.contains(&expected))
-                && !found.iter().any(blames_bystander),
+                && !before_it_leads.unwrap_or_default().iter().any(blames_bystander),
             "{found:?} for\n{}",
             script(harm.fault)
         );

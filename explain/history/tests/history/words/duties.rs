@@ -29,7 +29,8 @@ pub(super) fn of_step(run: &Record, at: usize) -> Vec<&'static str> {
         _ => None,
     }));
     for (seen, name) in run.commits.iter().filter(|(it, _)| it.step == at) {
-        let is_first = run.writes.get(name).is_some_and(|it| it.commits[0].index == seen.index);
+        let first = run.writes.get(name).and_then(|it| it.commits.first());
+        let is_first = first.is_some_and(|it| it.index == seen.index);
         if run.writes.get(name).is_some_and(|it| !it.is_steady())
             && !name.starts_with("the membership")
             && run.depth == Depth::Etcd
