@@ -210,6 +210,15 @@ impl Stage {
             .or_else(|| nearest(wanted, limit, |area| is_free(area) && is_on_own_side(area)))
             .or_else(|| nearest(wanted, limit, |area| is_free(area) && is_off_border(area)))
             .or_else(|| nearest(wanted, limit, is_free))
+            .or_else(|| self.any_place(wanted, is_free))
+    }
+
+    /// Tries every place in the ring's area. The search for the nearest one can miss a small gap.
+    fn any_place(&self, wanted: Rect, is_free: impl Fn(Rect) -> bool) -> Option<Rect> {
+        let area = self.ring.area;
+        let row = |y| (area.x..area.right()).step_by(2).map(move |x| Rect { x, y, ..wanted });
+        let places = (area.y..area.bottom()).step_by(2).flat_map(row).filter(|it| is_free(*it));
+        places.min_by_key(|it| (it.x - wanted.x).abs() + (it.y - wanted.y).abs())
     }
 
     fn trail(&self, flight: &Flight, link: Way, area: Rect, is_narrated: bool) -> Group {
