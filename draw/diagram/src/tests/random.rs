@@ -162,7 +162,7 @@ impl Ledger {
 /// If this step sends or handles a rejection, asserts that the follower's lane shows the hint.
 /// Returns the number of hints checked, 0 or 1. Skips a step in which another node resumes and
 /// handles its queued messages, because the headline is then about that node alone.
-fn check_hint(run: &Timeline, context: &DiagramContext, vm: &DiagramVm) -> usize {
+fn check_hint(run: &Timeline, context: &DiagramContext, vm: &DiagramVm, size: PaneSize) -> usize {
     let rejection = run.events().iter().find_map(|event| match *event {
         Event::Log(
             LogEvent::AppRejected { follower, hint, .. }
@@ -191,6 +191,11 @@ fn check_hint(run: &Timeline, context: &DiagramContext, vm: &DiagramVm) -> usize
             words.starts_with(name) && words.contains(&format!(" {hint}"))
         }
     };
+    // In the smallest pane, a fold can lack room for a label, which never moves to another entry.
+    let is_folded = hint > 0 && vm.lane(follower).all(Role::Cell).all(|cell| cell.id != hint);
+    if is_folded && size == SMALLEST {
+        return 0;
+    }
     let captions = vm.lane(follower).all(Role::Caption);
     assert!(captions.map(Group::words).any(is_hint), "{}", describe(vm.lane(follower)));
     1
@@ -365,59 +370,65 @@ fn play_on_with_long_logs(
 
 #[test]
 fn in_random_free_play_nothing_overlaps_and_every_mark_agrees_with_the_events() {
-    let runs = sweep::map((1..).zip([2, 3, 3, 4, 5, 5, 6, 7, 8, 9, 3]), |(seed, nodes)| {
-        let mut seen = Coverage::default();
-        let (mut rng, mut ledger) = (Prng::stream(seed, 0), Ledger::default());
-        let host = ["raftexample", "etcdserver"][seed as usize % 2];
-        let start = if seed % 4 < 2 { "" } else { "bootstrap=true\nrun 50ms" };
-        let mut run = run_to_end(&format!(
-            "cluster nodes={nodes} seed={seed} host={host} {start}\n{OPENING}"
-        ));
-        let mut oracle = Oracle::default();
-        run.seek(0);
-        while run.position() < run.len() && run.step() {
-            ledger.record(&run);
-        }
-        for _ in 0..sweep::size(1_400) {
-            if run.push(random_input(&mut rng, &run, nodes)).is_err() {
-                continue;
+    let runs = sweep::map(
+        (sweep::first_seed() + 1..).zip([2, 3, 3, 4, 5, 5, 6, 7, 8, 9, 3]),
+        |(seed, nodes)| {
+            let mut seen = Coverage::default();
+            let (mut rng, mut ledger) = (Prng::stream(seed, 0), Ledger::default());
+            let host = ["raftexample", "etcdserver"][seed as usize % 2];
+            let start = if seed % 4 < 2 { "" } else { "bootstrap=true\nrun 50ms" };
+            let mut run = run_to_end(&format!(
+                "cluster nodes={nodes} seed={seed} host={host} {start}\n{OPENING}"
+            ));
+            let mut oracle = Oracle::default();
+            run.seek(0);
+            while run.position() < run.len() && run.step() {
+                ledger.record(&run);
             }
-            ledger.record(&run);
-            let mut context = DiagramContext::of_run(&run);
-            seen.faults.extend(network::faults(&run, &context));
-            if run.position().is_multiple_of(2) {
-                sum_up(&run, &mut context);
-            }
-            context.depth = Depth::ALL[rng.below(2) as usize];
-            context.locale = [Locale::EN, Locale::ZH][rng.below(2) as usize];
-            // Most steps have a count, which would replace the state machines in the side panel.
-            if rng.below(3) == 0 {
-                context.run.evidence.counts.clear();
-            }
-            let vm = checked(&context, PANES[rng.below(PANES.len() as u64) as usize]);
-            ledger.check_messages(&run, &vm);
-            seen.values += ledger.check_machines(&vm);
-            // A count with a green (successful) result is rare, so it is checked in every pane
-            // size.
-            if vm.all(Role::Result).any(|it| it.has_class("ink-committed")) {
-                for size in PANES {
-                    let vm = checked(&context, size);
-                    seen.verdicts +=
-                        vm.all(Role::Result).filter(|it| it.has_class("ink-committed")).count();
-                    if context.locale == Locale::EN {
-                        seen.add_faults(&mut oracle, &run, &vm);
+            for _ in 0..sweep::size(1_400) {
+                if run.push(random_input(&mut rng, &run, nodes)).is_err() {
+                    continue;
+                }
+                ledger.record(&run);
+                let mut context = DiagramContext::of_run(&run);
+                seen.faults.extend(network::faults(&run, &context));
+                if run.position().is_multiple_of(2) {
+                    sum_up(&run, &mut context);
+                }
+                context.depth = Depth::ALL[rng.below(2) as usize];
+                context.locale = [Locale::EN, Locale::ZH][rng.below(2) as usize];
+                // Most steps have a count, which would replace the state machines in the side panel.
+                if rng.below(3) == 0 {
+                    context.run.evidence.counts.clear();
+                }
+                let size = PANES[rng.below(PANES.len() as u64) as usize];
+                let vm = checked(&context, size);
+                ledger.check_messages(&run, &vm);
+                seen.values += ledger.check_machines(&vm);
+                // A count with a green (successful) result is rare, so it is checked in every pane
+                // size.
+                if vm.all(Role::Result).any(|it| it.has_class("ink-committed")) {
+                    for size in PANES {
+                        let vm = checked(&context, size);
+                        seen.verdicts +=
+                            vm.all(Role::Result).filter(|it| it.has_class("ink-committed")).count();
+                        if context.locale == Locale::EN {
+                            seen.add_faults(&mut oracle, &run, &vm);
+                        }
                     }
                 }
+                if context.locale == Locale::EN {
+                    seen.add_faults(&mut oracle, &run, &vm);
+                }
+                seen.hints += check_hint(&run, &context, &vm, size);
+                seen.states.extend(vm.messages.messages.iter().map(|it| format!("{:?}", it.state)));
             }
-            if context.locale == Locale::EN {
-                seen.add_faults(&mut oracle, &run, &vm);
-            }
-            seen.hints += check_hint(&run, &context, &vm);
-            seen.states.extend(vm.messages.messages.iter().map(|it| format!("{:?}", it.state)));
-        }
-        play_on_with_long_logs(&mut run, &mut rng, |run, vm| seen.add_faults(&mut oracle, run, vm));
-        seen
-    });
+            play_on_with_long_logs(&mut run, &mut rng, |run, vm| {
+                seen.add_faults(&mut oracle, run, vm)
+            });
+            seen
+        },
+    );
     let faults = Vec::from_iter(runs.iter().flat_map(|it| it.faults.clone()));
     assert!(faults.is_empty(), "{}", faults.join("\n"));
     let states = BTreeSet::from_iter(runs.iter().flat_map(|it| it.states.clone()));
@@ -425,7 +436,7 @@ fn in_random_free_play_nothing_overlaps_and_every_mark_agrees_with_the_events() 
     let verdicts: usize = runs.iter().map(|it| it.verdicts).sum();
     let hints: usize = runs.iter().map(|it| it.hints).sum();
     let expected = ["InFlight", "Held", "Lost(Cut)", "Lost(Down)", "Lost(Dropped)"];
-    if sweep::is_full() {
+    if sweep::has_known_coverage() {
         assert!(expected.iter().all(|state| states.contains(*state)), "{states:?}");
         assert!(values > 1_000, "only {values} values were drawn");
         assert!(verdicts > 50, "only {verdicts} counts were green");

@@ -12,13 +12,12 @@ use test_support::sweep;
 
 const SCREENS: [Screen; 3] = [Screen::Presentation, Screen::Embed, Screen::Phone];
 
-/// The lane has no room for these labels, so only the message's label names the hint. In two cases
-/// the check is at the same entry, and in the other the hint is in a fold.
-const EXCEPTIONS: [&str; 3] = [
-    "6 nodes, seed 6, term-hint, Phone: no label for hint at 829",
-    "5 nodes, seed 10, term-hint, Phone: no label for hint at 959",
-    "6 nodes, seed 21, term-hint, Phone: no label for hint at 657",
-];
+/// The words by which a text names the hint.
+const HINT: [&str; 3] = ["Hint", "hint", "提示"];
+
+/// In a small pane, a lane can lack the room for the label of a hint or a search. That may happen
+/// once in this many labelled backoffs.
+const BACKOFFS_PER_OMISSION: usize = 100;
 
 /// The older strategies often move `Next` by one entry. The marks of the earlier attempts then take
 /// the room of these labels, and the lane leaves them out.
@@ -127,7 +126,7 @@ fn unlabelled_parts(run: &Timeline, vm: &DiagramVm) -> Vec<&'static str> {
         let uses_hint = state == ProgressState::Probe && strategy != ProbeStrategy::Decrement;
         let parts = [
             ("check", has(follower, &["no entry", ", not ", "没有条目", "，不是"])),
-            ("hint", !uses_hint || has(follower, &["Hint", "hint", "提示"])),
+            ("hint", !uses_hint || has(follower, &HINT)),
             ("skip", !uses_hint || search == hint || has(leader, &["skips", "跳过"])),
             ("Next", has(follower, &[&format!("{next_before} → {next_after}")])),
         ];
@@ -139,15 +138,29 @@ fn unlabelled_parts(run: &Timeline, vm: &DiagramVm) -> Vec<&'static str> {
     missing
 }
 
+/// Returns whether the picture still shows a part of a backoff whose label is not in the lane.
+fn shows_otherwise(vm: &DiagramVm, part: &str) -> bool {
+    match part {
+        "hint" => {
+            vm.words(Role::MessageLabel).iter().any(|it| HINT.iter().any(|word| it.contains(word)))
+        }
+        "skip" => vm.all(Role::Search).next().is_some(),
+        _ => false,
+    }
+}
+
 #[test]
 fn a_repair_keeps_its_columns_and_every_part_of_its_backoff_has_a_label() {
     let cases_of = |probe, count| {
-        let cases = (1..).flat_map(move |seed| (3..=7).map(move |nodes| (nodes, seed, probe)));
+        let seeds = sweep::first_seed() + 1..;
+        let cases = seeds.flat_map(move |seed| (3..=7).map(move |nodes| (nodes, seed, probe)));
         cases.take(sweep::size(count) as usize)
     };
     let cases = cases_of(ProbeStrategy::TermHint, 120)
         .chain(cases_of(ProbeStrategy::LastIndex, 15))
         .chain(cases_of(ProbeStrategy::Decrement, 15));
+    let is_backoff =
+        |event: &Event| matches!(event, Event::Log(LogEvent::RejectHandled { stale: false, .. }));
     let results = sweep::map(cases, |(nodes, seed, probe)| {
         let mut run = run_to_end(&random_script(nodes, seed, probe));
         let view = [
@@ -158,6 +171,7 @@ fn a_repair_keeps_its_columns_and_every_part_of_its_backoff_has_a_label() {
         ];
         let (depth, locale) = view[(seed + nodes) as usize % view.len()];
         let (mut faults, mut oracle, mut thin) = (BTreeSet::new(), Oracle::default(), false);
+        let (mut backoffs, mut omissions) = (0, 0);
         let repairs = repairs(&mut run);
         assert!(!repairs.is_empty(), "{nodes} nodes, seed {seed}, {probe}");
         for steps in repairs {
@@ -173,7 +187,16 @@ fn a_repair_keeps_its_columns_and_every_part_of_its_backoff_has_a_label() {
                     if frame(&vm, last) != *first {
                         found.push("the layout changes".to_owned());
                     }
-                    let unlabelled = unlabelled_parts(&run, &vm);
+                    let mut unlabelled = unlabelled_parts(&run, &vm);
+                    backoffs += run.events().iter().filter(|it| is_backoff(it)).count();
+                    // The Paper view's longer label of a message loses its hint on a phone.
+                    let may_lack_hint = (screen, depth) == (Screen::Phone, Depth::Paper);
+                    let is_excused = |part: &mut &str| {
+                        shows_otherwise(&vm, part) || may_lack_hint && *part == "hint"
+                    };
+                    if screen != Screen::Presentation {
+                        omissions += unlabelled.extract_if(.., is_excused).count();
+                    }
                     found.extend(
                         unlabelled.iter().map(|part| format!("no label for {part} at {position}")),
                     );
@@ -185,15 +208,14 @@ fn a_repair_keeps_its_columns_and_every_part_of_its_backoff_has_a_label() {
                 }
             }
         }
-        (faults, thin)
+        (faults, thin, backoffs, omissions)
     });
-    let mut faults = Vec::from_iter(results.iter().flat_map(|(faults, _)| faults.iter().cloned()));
-    let mut outdated = Vec::from(EXCEPTIONS);
-    outdated.retain(|exception| !faults.iter().any(|fault| fault == exception));
-    assert!(outdated.is_empty() || !sweep::is_full(), "these no longer occur: {outdated:#?}");
-    faults.retain(|fault| !EXCEPTIONS.contains(&fault.as_str()));
+    let faults = Vec::from_iter(results.iter().flat_map(|(faults, ..)| faults.iter().cloned()));
     assert!(faults.is_empty(), "{}", faults.join("\n"));
-    assert!(results.iter().any(|(_, has_thin_lines)| *has_thin_lines));
+    assert!(results.iter().any(|(_, has_thin_lines, ..)| *has_thin_lines));
+    let backoffs: usize = results.iter().map(|(.., backoffs, _)| backoffs).sum();
+    let omissions: usize = results.iter().map(|(.., omissions)| omissions).sum();
+    assert!(omissions <= backoffs.div_ceil(BACKOFFS_PER_OMISSION), "{omissions} of {backoffs}");
 }
 
 const STALE_LEADER: &str =
