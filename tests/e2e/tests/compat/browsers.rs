@@ -1,6 +1,5 @@
 //! Tests in Firefox and WebKit: the web app, a lesson, embeds in a host page, offline use and the
-//! single file. If a browser is missing, its test is skipped and the output says what to install
-//! (docs/limits.md).
+//! single file.
 
 use std::{
     fs,
@@ -17,8 +16,6 @@ use e2e::{
 };
 use serde_json::json;
 use tokio::runtime::Runtime;
-
-use crate::report_skipped;
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 
@@ -38,53 +35,24 @@ struct Browser {
     _children: Vec<ChildGuard>,
 }
 
-/// Returns whether `program` is installed. If it is not, reports the test as skipped with `advice`.
-fn is_installed(program: &str, advice: &str) -> bool {
-    let found = Command::new(program).arg("--version").output();
-    if found.is_err() {
-        report_skipped(&format!("no {program}; {advice}"));
-    }
-    found.is_ok()
-}
-
-/// Starts a headless Firefox; `None` if it or geckodriver is missing.
-async fn start_firefox() -> Result<Option<Browser>> {
-    if !is_installed("geckodriver", "`cargo install geckodriver` has it") {
-        return Ok(None);
-    }
-    if !["firefox", "firefox-esr"]
-        .iter()
-        .any(|name| Command::new(name).arg("--version").output().is_ok())
-    {
-        report_skipped("no firefox; `apt-get install firefox-esr` has it");
-        return Ok(None);
-    }
+/// Starts a headless Firefox.
+async fn start_firefox() -> Result<Browser> {
     let driver = Command::new("geckodriver");
     let mut capabilities = DesiredCapabilities::firefox();
     capabilities.set_headless()?;
-    start_session(driver, capabilities.into(), Vec::new()).await.map(Some)
+    start_session(driver, capabilities.into(), Vec::new()).await
 }
 
-/// Starts WebKitGTK on a virtual display. Returns `None` if a required program is missing.
-async fn start_webkit() -> Result<Option<Browser>> {
-    let advice = "`apt-get install webkit2gtk-driver xvfb` has it";
-    if !is_installed("WebKitWebDriver", advice) {
-        return Ok(None);
-    }
-    let Some(browser) = mini_browser() else {
-        report_skipped(&format!("no MiniBrowser; {advice}"));
-        return Ok(None);
-    };
+/// Starts WebKitGTK on a virtual display.
+async fn start_webkit() -> Result<Browser> {
+    let browser = mini_browser().expect("install WebKitGTK (Debian and Ubuntu: webkit2gtk-driver)");
     // Xvfb chooses a free display and prints its number.
     let screen = Command::new("Xvfb")
         .args(["-displayfd", "1", "-screen", "0", "1440x900x24"])
         .stdout(Stdio::piped())
         .stderr(Stdio::null())
         .spawn();
-    let Ok(mut screen) = screen.map(ChildGuard) else {
-        report_skipped(&format!("no Xvfb; {advice}"));
-        return Ok(None);
-    };
+    let mut screen = ChildGuard(screen.map_err(Error::io("put Xvfb on PATH"))?);
     let mut display = String::new();
     if let Some(out) = screen.0.stdout.take() {
         BufReader::new(out).read_line(&mut display).map_err(Error::io("Xvfb"))?;
@@ -98,7 +66,7 @@ async fn start_webkit() -> Result<Option<Browser>> {
     let mut capabilities = Capabilities::new();
     let options = json!({ "binary": browser, "args": ["--automation"] });
     capabilities.set("webkitgtk:browserOptions", options)?;
-    start_session(driver, capabilities, vec![screen]).await.map(Some)
+    start_session(driver, capabilities, vec![screen]).await
 }
 
 /// Finds WebKitGTK's automation browser, which Debian installs as
@@ -127,7 +95,7 @@ async fn start_session(
     let port = free.map_err(Error::io("127.0.0.1:0"))?.port();
     driver.arg(format!("--port={port}"));
     let child = driver.stdout(Stdio::null()).stderr(Stdio::null()).spawn();
-    children.push(ChildGuard(child.map_err(Error::io("the driver"))?));
+    children.push(ChildGuard(child.map_err(Error::io(format!("cannot start {driver:?}")))?));
     let start = Instant::now();
     loop {
         match WebDriver::new(format!("http://127.0.0.1:{port}"), capabilities.clone()).await {
@@ -256,10 +224,7 @@ const CHINESE_LESSON: &str = "document.querySelectorAll('.lane').length > 0 \
 
 /// Runs the checks and quits the browser even if they fail, because dropping the browser blocks for
 /// minutes. Passes if `browser` is `None`, which means that it is not installed.
-async fn check_and_quit(browser: Option<Browser>, name: &str) -> Result {
-    let Some(browser) = browser else {
-        return Ok(());
-    };
+async fn check_and_quit(browser: Browser, name: &str) -> Result {
     let found = browser.check_all(name).await;
     let ended = browser.driver.clone().quit().await;
     found?;

@@ -1,5 +1,4 @@
-//! Builds sites with the real site generators, following examples/README.md. A missing generator is
-//! reported as skipped.
+//! Builds sites with the real site generators, following examples/README.md.
 
 use std::{
     fs,
@@ -7,7 +6,6 @@ use std::{
     process::Command,
 };
 
-use crate::report_skipped;
 use e2e::{Error, Page, Result, Site, copy_dist, figure};
 
 const README: &str = include_str!("../../../../examples/README.md");
@@ -35,9 +33,8 @@ fn last_code_span(markdown: &str) -> &str {
     markdown.rsplit('`').nth(1).unwrap_or_default()
 }
 
-/// Writes a site, builds it and returns its directory. Returns `None` if the generator is not
-/// installed.
-fn build_site(name: &str, command: &str, files: &[&str]) -> Result<Option<PathBuf>> {
+/// Writes a site, builds it and returns its directory.
+fn build_site(name: &str, command: &str, files: &[&str]) -> Result<PathBuf> {
     let row = README.lines().find(|line| line.starts_with(&format!("| {name}")));
     let cells: Vec<_> = row.expect(name).split('|').collect();
     let example = README.split("```").nth(1).expect("the script and the tag");
@@ -61,24 +58,19 @@ fn build_site(name: &str, command: &str, files: &[&str]) -> Result<Option<PathBu
     }
     let mut tool = Command::new(program);
     tool.args(arguments.split_whitespace()).current_dir(&root);
-    let Ok(output) = tool.output() else {
-        report_skipped(&format!("a site made by {program}: install {program} on PATH"));
-        return Ok(None);
-    };
+    let output = tool.output().map_err(Error::io(format!("put {program} on PATH")))?;
     let printed = String::from_utf8_lossy(&output.stderr) + String::from_utf8_lossy(&output.stdout);
     assert!(output.status.success(), "{tool:?}: {printed}");
-    Ok(Some(root))
+    Ok(root)
 }
 
 #[tokio::test]
-async fn embeds_work_in_sites_of_every_installed_generator() -> Result {
+async fn embeds_work_in_sites_of_every_generator() -> Result {
     for site in SITES.trim().lines() {
         let [name, command, site, url, files @ ..] = &*site.split(" | ").collect::<Vec<_>>() else {
             panic!("{site}");
         };
-        let Some(root) = build_site(name, command, files)? else {
-            continue;
-        };
+        let root = build_site(name, command, files)?;
         let site = Site::without_policy(&root.join(site)).await?;
         let page = Page::open_url(&site.url(url)).await?;
         page.until("document.querySelector('raft-glass')?.glass?.(1).state().then(({ value }) => value?.lesson?.startsWith('08-'))")
@@ -103,9 +95,7 @@ async fn a_downloaded_figure_works_in_mkdocs() -> Result {
         &format!("docs/week-5.md # Week 5\n\n{iframe}"),
         &format!("docs/logs-1028.html {file}"),
     ];
-    let Some(root) = build_site("MkDocs", "mkdocs build --site-dir figure", &files)? else {
-        return Ok(());
-    };
+    let root = build_site("MkDocs", "mkdocs build --site-dir figure", &files)?;
     let site = Site::without_policy(&root.join("figure")).await?;
     let page = Page::open_url(&site.url("week-5/")).await?;
     page.find("iframe").await?.enter_frame().await?;
@@ -114,14 +104,10 @@ async fn a_downloaded_figure_works_in_mkdocs() -> Result {
     page.close().await
 }
 
-/// Needs `npm install` in `examples/reveal`.
 #[tokio::test]
 async fn slides_keep_their_keys_and_step_the_run_by_fragments() -> Result {
     let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../examples/reveal");
-    if !dir.join("node_modules").is_dir() {
-        report_skipped("no node_modules in examples/reveal; run `npm install` there");
-        return Ok(());
-    }
+    assert!(dir.join("node_modules").is_dir(), "run `npm install` in examples/reveal");
     let site = Site::course(&dir, false).await?;
     let page = Page::open_url(&site.url("")).await?;
     page.until("document.querySelector('.reveal.ready') && document.getElementById('figure').shadowRoot?.querySelector('.lane')")

@@ -1,4 +1,4 @@
-//! Uses the npm package as docs/embedding.md describes. A missing tool is reported as skipped.
+//! Uses the npm package as docs/embedding.md describes.
 
 use std::{
     fs,
@@ -6,7 +6,6 @@ use std::{
     process::Command,
 };
 
-use crate::report_skipped;
 use e2e::{Error, Result, copy_dist};
 
 const GUIDE: &str = include_str!("../../../../docs/embedding.md");
@@ -37,24 +36,20 @@ fn new_project(name: &str) -> Result<PathBuf> {
     Ok(dir)
 }
 
-/// Runs a command that must succeed. Returns its stdout, or `None` if it is not installed.
-fn run(dir: &Path, command: &str) -> Option<String> {
+/// Runs a command that must succeed. Returns its stdout.
+fn run(dir: &Path, command: &str) -> Result<String> {
     let (program, arguments) = command.split_once(' ').unwrap_or((command, ""));
     let mut tool = Command::new(program);
-    let Ok(output) = tool.args(arguments.split(' ')).current_dir(dir).output() else {
-        report_skipped(&format!("there is no {program}"));
-        return None;
-    };
+    tool.args(arguments.split(' ')).current_dir(dir);
+    let output = tool.output().map_err(Error::io(format!("cannot start {program}")))?;
     assert!(output.status.success(), "{command}: {output:?}");
-    Some(String::from_utf8_lossy(&output.stdout).into_owned())
+    Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
 #[test]
 fn the_package_includes_the_licences_and_a_readme() -> Result {
     let dir = new_project("package-files")?;
-    let Some(list) = run(&dir.join("site"), "npm pack --dry-run --json") else {
-        return Ok(());
-    };
+    let list = run(&dir.join("site"), "npm pack --dry-run --json")?;
     for name in ["LICENSE", "NOTICE", "THIRD-PARTY-LICENSES", "README"] {
         assert!(list.contains(&format!("\"{name}.txt\"")), "{name}");
     }
@@ -65,13 +60,11 @@ fn the_package_includes_the_licences_and_a_readme() -> Result {
 #[test]
 fn the_documented_scripts_copy_a_linked_package() -> Result {
     let dir = new_project("package-copy")?;
-    if run(&dir, "npm install --offline --no-audit ./site").is_none() {
-        return Ok(());
-    }
+    run(&dir, "npm install --offline --no-audit ./site")?;
     assert!(dir.join("node_modules/raftglass").is_symlink());
     let copy = dir.join("public/raftglass");
     for script in ["predev", "prebuild"] {
-        run(&dir, &format!("npm run {script}"));
+        run(&dir, &format!("npm run {script}"))?;
         assert!(!copy.is_symlink() && copy.join("raft-glass.js").is_file());
         fs::remove_file(copy.join("raft-glass.js")).map_err(Error::io(script))?;
     }
@@ -81,14 +74,12 @@ fn the_documented_scripts_copy_a_linked_package() -> Result {
 #[test]
 fn the_documented_react_component_passes_the_type_check() -> Result {
     let dir = new_project("package-types")?;
-    if run(&dir, "npm install --offline --no-audit ./site").is_none() {
-        return Ok(());
-    }
+    run(&dir, "npm install --offline --no-audit ./site")?;
     let source = code_block("tsx").to_owned() + WRONG_JSX;
     fs::write(dir.join("app.tsx"), source).map_err(Error::io("app.tsx"))?;
     // Without `--types`, the types of every tool in the parent directory would be checked too.
     let options =
         "--strict --jsx react-jsx --module esnext --moduleResolution bundler --types react";
-    run(&dir, &format!("tsc --noEmit --target es2022 {options} app.tsx"));
+    run(&dir, &format!("tsc --noEmit --target es2022 {options} app.tsx"))?;
     Ok(())
 }
