@@ -58,7 +58,8 @@ pub(super) enum Happening {
     SnapshotAgain {
         leader: NodeId,
         node: NodeId,
-        has_arrived: bool,
+        /// The sentence that says why. There is none if only the acknowledgement is late.
+        reason: Option<Key>,
     },
     MessageDrop,
     Delivery {
@@ -262,9 +263,9 @@ impl Happening {
             }
             (Violation(name), Violation(other)) => name == other,
             (
-                Happening::SnapshotAgain { node, has_arrived, .. },
-                Happening::SnapshotAgain { node: other, has_arrived: same, .. },
-            ) => (node, has_arrived) == (other, same),
+                Happening::SnapshotAgain { node, reason, .. },
+                Happening::SnapshotAgain { node: other, reason: same, .. },
+            ) => (node, reason) == (other, same),
             (Discard(_, discard), Discard(_, other)) => discard == other,
             (Happening::KeepsUp(repair), Happening::KeepsUp(other)) => repair.gap == other.gap,
             (CaughtUp(repair), CaughtUp(other)) => {

@@ -111,8 +111,11 @@ impl History {
         let (position, at_ms) = (step.position, step.lab.now_ms());
         let notes = happenings.into_iter().map(|happening| Note { position, at_ms, happening });
         let notes = Vec::from_iter(notes);
+        // A violation's row keeps its first step, so no row before it can move past that.
+        let is_violation = |it: &Note| matches!(it.happening, Happening::Violation(_));
         let repeats_rows = |first_row: &usize| {
-            (*first_row..).zip(&notes).all(|(row, it)| self.can_join(step, row, it))
+            let mut rows = (*first_row..).zip(&notes);
+            rows.all(|(row, it)| !is_violation(it) && self.can_join(step, row, it))
         };
         let first_repeated = self.rows.len().checked_sub(notes.len()).filter(repeats_rows);
         for (offset, note) in notes.into_iter().enumerate() {

@@ -249,13 +249,8 @@ impl View<'_> {
                 [] | [SlowPart::Repair(_)] => None,
                 _ => Some(SlowPart::sentence(speaker, parts, keys::CAUSE_REPLICATION_WAITS, 1)),
             },
-            Happening::SnapshotAgain { leader, node, has_arrived } => {
-                let sentence = if has_arrived {
-                    keys::CAUSE_COMPACTED_MEANWHILE
-                } else {
-                    keys::CAUSE_SNAPSHOT_LOST
-                };
-                speaker.say(sentence, typed_args![leader, node])
+            Happening::SnapshotAgain { leader, node, reason } => {
+                reason.and_then(|sentence| speaker.say(sentence, typed_args![leader, node]))
             }
             Happening::TransferEnded(node, TransferEnd::TimedOut { is_target_down }) => {
                 let sentence =

@@ -5,6 +5,7 @@ use super::slowness::ENOUGH_MS;
 use crate::happening::Happening;
 use crate::replay::Step;
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent};
+use i18n::keys;
 use litemap::LiteMap;
 use raft_core::{Index, NodeId, ProgressState, Term};
 use status::exchange::snapshot_index;
@@ -65,8 +66,12 @@ impl Laggards {
                         self.snapshots.insert(node, (message.term, index))
                         && term == message.term
                     {
-                        let has_arrived = raft.log().committed() >= previous;
-                        happenings.push(Happening::SnapshotAgain { leader, node, has_arrived });
+                        let reason = if raft.log().committed() < previous {
+                            Some(keys::CAUSE_SNAPSHOT_LOST)
+                        } else {
+                            (index > previous).then_some(keys::CAUSE_COMPACTED_MEANWHILE)
+                        };
+                        happenings.push(Happening::SnapshotAgain { leader, node, reason });
                     }
                 }
                 _ => {}

@@ -207,14 +207,13 @@ impl<'a> Moment<'a> {
             spare.push(id);
             if is_quorum(&spare) {
                 spare.pop();
+                // The leader's own limits would hold back the other voters too, whatever their faults.
+                if delay.slowness.is_only_limits() {
+                    return Delay { ms, slowness: delay.slowness };
+                }
                 slowness.add(&delay.slowness);
                 slowness.voters.extend(delay.slowness.faults.is_empty().then_some(id));
             }
-        }
-        // The leader's own limits hold back every follower.
-        let is_limit = |it: &SlowPart| matches!(it, SlowPart::Window(_) | SlowPart::SizeLimit(_));
-        if slowness.faults.is_empty() && slowness.parts.iter().all(is_limit) {
-            slowness.voters.clear();
         }
         slowness.voters.sort_with_key(|id| *id);
         Delay { ms: if slowness.parts.is_empty() { 0 } else { ms }, slowness }

@@ -99,8 +99,12 @@ impl Outages {
         } else {
             let deposed = || deposition(step, &status, status.node(before?)?, self.term);
             let is_blocked = blockage.is_some();
-            let cause = blockage.or_else(deposed).or_else(|| Some(self.ongoing()?.cause.clone()));
-            self.go_on(step, cause.unwrap_or(Cause::NoLeader), is_blocked);
+            // A fault has no aftermath if no node knows of a quorum that could end it.
+            let can_elect = status.nodes.iter().any(|it| has_quorum(&status, it, &[]));
+            let ongoing = self.ongoing().map(|it| it.cause.clone());
+            let earlier = ongoing.filter(|cause| can_elect && *cause != Cause::Unclear);
+            let unknown = if latest.is_some() { Cause::Unclear } else { Cause::NoLeader };
+            self.go_on(step, blockage.or_else(deposed).or(earlier).unwrap_or(unknown), is_blocked);
         }
         if let Some(leader) = latest.filter(|_| self.leader.is_some() || self.term == 0) {
             self.term = leader.term;
@@ -165,8 +169,13 @@ fn blockage(status: &Status, present: &[Fault], named: &[Fault]) -> Option<Cause
     if let Some(leader) = leader.filter(|it| !status::is_member(it.id, it)) {
         return Some(Cause::Removed(leader.id));
     }
-    let blocks_all =
-        |faults: &[Fault]| !status.nodes.iter().any(|it| has_quorum(status, it, faults));
+    // A node that has not learned of its removal still counts itself, but cannot be elected.
+    let informed = status.nodes.iter().max_by_key(|it| it.log.applied);
+    let is_member = |node: &&NodeView| {
+        informed.is_none_or(|it| it.log.applied <= node.log.last || status::is_member(node.id, it))
+    };
+    let members = || status.nodes.iter().filter(is_member);
+    let blocks_all = |faults: &[Fault]| !members().any(|it| has_quorum(status, it, faults));
     if let Some(faults) = to_blame(&blocks_all).filter(|it| !it.is_empty()) {
         return Some(Cause::NoQuorum { has_leader: leader.is_some(), faults });
     }
@@ -190,7 +199,7 @@ fn deposition(step: &Step, status: &Status, node: &NodeView, term: Term) -> Opti
     };
     Some(if node.lead_transferee == rival.id {
         Cause::Transfer(rival.id)
-    } else if still_leads && !step.events.iter().any(is_change_of_role) {
+    } else if still_leads && step.is_action && !step.events.iter().any(is_change_of_role) {
         Cause::Return { leader, rival: rival.id }
     } else if let Some(rival) =
         status.nodes.iter().find(|it| it.term == rival.term && it.vote == it.id)

@@ -66,6 +66,12 @@ impl Delay {
 }
 
 impl Slowness {
+    /// Returns whether the leader's own limits are the whole reason.
+    pub(super) fn is_only_limits(&self) -> bool {
+        let is_limit = |it: &SlowPart| matches!(it, SlowPart::Window(_) | SlowPart::SizeLimit(_));
+        !self.parts.is_empty() && self.parts.iter().all(is_limit)
+    }
+
     pub(super) fn add(&mut self, other: &Slowness) {
         for part in &other.parts {
             if !self.parts.contains(part) {
