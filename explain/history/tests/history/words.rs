@@ -53,6 +53,10 @@ const SWARM_SITUATIONS: [&str; 8] = [
     "No node can reach a quorum", "The quorum needs", "the client sends to", "is set to crash",
 ];
 
+/// The swarm's runs in which a cause has outlived its fault, a snapshot was sent twice, and the
+/// steady writes have started under a deposed leader.
+const ONCE_FALSE: [u64; 3] = [419, 263, 459];
+
 /// Reads the texts of one run.
 struct Reader<'a> {
     record: &'a Record,
@@ -259,7 +263,7 @@ fn every_row_reason_and_result_is_true_at_its_step() {
 
 #[test]
 fn every_row_of_the_swarms_runs_is_true_at_its_step() {
-    let of_seeds = sweep::map(sweep::seeds(100), |seed| {
+    let of_seeds = sweep::map(sweep::seeds(100).chain(ONCE_FALSE), |seed| {
         let depth = if seed % 5 == 0 { Depth::Paper } else { Depth::Etcd };
         let run = swarm_runs::random(seed);
         assert_true(&format!("swarm {seed}"), &Record::of(&run, depth), &run, Texts::Rows)

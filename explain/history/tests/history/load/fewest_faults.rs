@@ -14,6 +14,10 @@ use std::collections::BTreeMap;
 use test_support::sweep;
 use timeline::Timeline;
 
+const GUARDS: &str = "prevote=true checkquorum=true";
+/// Of this many periods, one may say only what has happened, and name no fault.
+const PERIODS_PER_UNEXPLAINED: usize = 100;
+
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Fault {
     Crash(NodeId),
@@ -92,7 +96,9 @@ impl Fault {
             Fault::SlowDisk(node) => names(&["slow disk", "append thread"], node),
             Fault::Removal(node) => names(&["removed", "not a member"], node),
             Fault::Cut(from, to) => {
-                names_link("blocked", from, to) || names(&["cut off"], from.max(to))
+                names_link("blocked", from, to)
+                    || names(&["cut off"], from)
+                    || names(&["cut off"], to)
             }
             Fault::SlowLink(from, to) => names_link("slow messages", from, to),
         }
@@ -130,7 +136,10 @@ impl Start {
             Harm::Lasting | Harm::StuckLeader => [leader; 2],
             _ => [leader, client],
         };
-        Start { settings: self.settings.clone(), leader, client, removed }
+        // A leader that still sends heartbeats would keep the others from using their quorum.
+        let needs_guards = Harm::of(cause) == Harm::Lasting && !self.settings.contains(GUARDS);
+        let settings = format!("{} {}", self.settings, if needs_guards { GUARDS } else { "" });
+        Start { settings, leader, client, removed }
     }
 
     fn script(&self, commands: &str) -> String {
@@ -191,12 +200,12 @@ fn leader_at(run: &Timeline) -> NodeId {
     (1..=term).rev().find_map(|it| cluster.checker().ledger().leader_of(it)).unwrap()
 }
 
-/// Returns the number of periods that it has checked.
-fn check(seed: u64) -> usize {
+/// Returns the number of periods that it has checked, and of those that name no fault.
+fn check(seed: u64) -> (usize, usize) {
     let rng = &mut Prng::stream(seed, 1);
     let nodes = rng.between((3, 5));
     let host = ["", "host=etcdserver", "async-writes=true"][rng.below(3) as usize];
-    let guards = ["", "prevote=true checkquorum=true"][rng.below(2) as usize];
+    let guards = ["", GUARDS][rng.below(2) as usize];
     let settings = format!("nodes={nodes} seed={seed} {host} {guards}");
     let start = Start { settings, leader: 1, client: rng.between((1, nodes)), removed: Vec::new() };
     let mut faults = Vec::new();
@@ -206,12 +215,13 @@ fn check(seed: u64) -> usize {
     let timed = |it: &Fault| format!("{}\nrun {}ms\n", it.command(1), rng.between((100, 2_500)));
     let script = start.script(&(String::from_iter(faults.iter().map(timed)) + "run 3s"));
     // Some faults exclude each other, such as the pause of a node that is down.
-    let Ok(played) = script::play(&script, &Default::default()) else { return 0 };
+    let Ok(played) = script::play(&script, &Default::default()) else { return (0, 0) };
     let mut run = played.timeline;
     let history = history(&run, Depth::Etcd);
     let view = history.view(&run, Locale::EN, Depth::Etcd);
     let mut periods = view.rows(0..history.rows_until(run.len()), run.len());
     periods.retain(|(_, row)| row.times.is_some());
+    let mut unexplained = 0;
     for (number, (_, row)) in periods.iter().enumerate() {
         let cause = row.reason.as_deref().unwrap();
         let write =
@@ -221,12 +231,20 @@ fn check(seed: u64) -> usize {
         };
         let mut named = faults.clone();
         named.retain(|fault| clauses().any(|it| fault.is_named_by(it)));
-        // This does not say which link is cut.
-        if cause.contains("cut off") {
-            named.truncate(1);
-        }
         let harm = Harm::of(cause);
         run.seek(run.summaries().partition_point(|it| it.at_ms <= write.sent_ms + 500));
+        // This does not say which link to the leader is cut.
+        if cause.contains("cut off") {
+            let leader = leader_at(&run);
+            named.retain(
+                |it| !matches!(*it, Fault::Cut(from, to) if from != leader && to != leader),
+            );
+            named.truncate(1);
+        }
+        if named.is_empty() {
+            unexplained += 1;
+            continue;
+        }
         let replay = start.resembling(&run, cause, &named, write.node);
         let context = format!("{cause:?} names {named:?} in\n{script}\n{replay:?}");
         assert!(replay.suffers(harm, &named), "too few: {context}");
@@ -235,13 +253,15 @@ fn check(seed: u64) -> usize {
             assert!(!replay.suffers(harm, &fewer), "{fewer:?} are enough: {context}");
         }
     }
-    periods.len()
+    (periods.len(), unexplained)
 }
 
 #[test]
 fn the_faults_that_a_period_names_reproduce_it_and_no_fewer_do() {
-    let counts = sweep::map(sweep::seeds(200).chain([289]), check);
-    let periods: usize = counts.iter().sum();
+    let counts = sweep::map(sweep::seeds(200).chain([289, 368]), check);
+    let periods: usize = counts.iter().map(|(periods, _)| periods).sum();
+    let unexplained: usize = counts.iter().map(|(_, unexplained)| unexplained).sum();
+    assert!(unexplained <= periods / PERIODS_PER_UNEXPLAINED, "{unexplained} name no fault");
     println!("{periods} periods in {} runs", counts.len());
     assert!(2 * periods > counts.len(), "only {periods} periods");
 }

@@ -13,9 +13,12 @@ use raft_core::{ProgressState, StateType};
 use std::collections::BTreeMap;
 use timeline::Timeline;
 
-fn leaders_commit(run: &Timeline) -> u64 {
-    let leaders = run.lab().nodes().into_iter().filter(|it| it.role == StateType::Leader);
-    leaders.max_by_key(|it| it.term).map_or(0, |it| it.log.committed)
+/// Returns whether a node's log up to `last` has every committed entry, and one of the leader's term.
+fn has_caught_up(run: &Timeline, node: u64, last: u64) -> bool {
+    let (nodes, entry) = (run.lab().nodes(), run.lab().entries(node, last..=last).pop());
+    let term = entry.map(|it| it.term);
+    nodes.iter().any(|it| it.role == StateType::Leader && Some(it.term) == term)
+        && nodes.iter().all(|it| it.log.committed <= last)
 }
 
 #[derive(Default)]
@@ -244,7 +247,10 @@ impl Record {
                         node,
                         stage: HostStage::WalSync,
                         ref work,
-                    }) if work.entries.is_some_and(|(_, last)| last >= leaders_commit(&past)) => {
+                    }) if work
+                        .entries
+                        .is_some_and(|(_, last)| has_caught_up(&past, node, last)) =>
+                    {
                         ended += open.remove(&node).unwrap_or(0);
                     }
                     _ => {}

@@ -92,7 +92,7 @@ fn causes(script: &str) -> Vec<(String, Vec<u64>)> {
 
 #[test]
 fn a_period_names_the_harmful_fault_and_neither_of_two_harmless_ones() {
-    sweep::for_each(sweep::seeds(3 * HARMS.len() as u64).chain([122]), |seed| {
+    sweep::for_each(sweep::seeds(3 * HARMS.len() as u64).chain([122, 235]), |seed| {
         let (rng, harm) = (&mut Prng::stream(seed, 1), &HARMS[seed as usize % HARMS.len()]);
         let first = rng.below(5);
         let id = |letter| ("LABCD".find(letter).unwrap() as u64 + first) % 5 + 1;

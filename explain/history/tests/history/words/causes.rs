@@ -8,7 +8,7 @@ use cluster::event::Event::{Network, Node};
 use cluster::event::{NetworkEvent, NodeEvent};
 use cluster::view::NodeView;
 use raft_core::NodeId;
-use raft_core::StateType::{Candidate, Leader};
+use raft_core::StateType::{Candidate, Leader, PreCandidate};
 
 /// The longest fsync and the longest delay with the default settings.
 const USUAL_FSYNC_MS: u64 = 15;
@@ -55,7 +55,7 @@ pub(super) const RULES: Rules = &[
         it.leads(s.node(0)) && s.faults(it).is_some_and(|faults| it.is_least(&faults, |some| !it.has_quorum_despite(s.node(0), some)))
     })),
     ("No node can reach a quorum, because {t}", |s| s.has_lasted(|it| {
-        let blocks_all = |some: &[Fault]| it.nodes.iter().all(|node| !it.has_quorum_despite(node.id, some));
+        let blocks_all = |some: &[Fault]| it.nodes.iter().all(|node| it.is_removed(node) || !it.has_quorum_despite(node.id, some));
         s.faults(it).is_some_and(|faults| it.is_least(&faults, blocks_all))
     })),
     ("The leader drops proposal during the transfer to {n}", |s| {
@@ -67,7 +67,7 @@ pub(super) const RULES: Rules = &[
         s.faults(it).is_some() && it.nodes.iter().any(|leader| !it.delivers(leader.id, s.node(0)))
     })),
     ("Elections time out before its votes arrive", |s| {
-        s.whole_future().events().any(|it| matches!(it, Node(NodeEvent::RoleChanged { from: Candidate, to: Candidate, .. })))
+        s.whole_future().events().any(|it| matches!(it, Node(NodeEvent::RoleChanged { from: Candidate, to: Candidate | PreCandidate, .. })))
     }),
     ("Electing {n} takes {#}.{#} s", |s| s.elects()),
     ("After that, electing {n} takes {#}.{#} s", |s| s.elects()),
@@ -154,6 +154,13 @@ impl Step {
         leader.is_some_and(|it| {
             is_member(it.id, it) && self.has_quorum_despite(it.id, &self.all_faults())
         })
+    }
+
+    /// Returns whether a node lacks the entries after which the most advanced node has removed it.
+    fn is_removed(&self, node: &NodeView) -> bool {
+        let latest = self.nodes.iter().map(|it| it.log.applied).max();
+        let mut advanced = self.nodes.iter().filter(|it| Some(it.log.applied) == latest);
+        Some(node.log.last) < latest && advanced.all(|it| !is_member(node.id, it))
     }
 
     fn is_isolated(&self, id: NodeId) -> bool {

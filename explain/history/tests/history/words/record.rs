@@ -8,7 +8,9 @@ use cluster::event::{
 use cluster::input::{Input, NodeInput, RequestId};
 use cluster::view::{EntryText, HostStage, NodeView};
 use narration::format::Depth;
-use raft_core::{ConfChangeType, ConfChangeV2, ConfState, Entry, Index, NodeId, StateType, Term};
+use raft_core::{
+    ConfChangeType, ConfChangeV2, ConfState, Entry, Index, MessageType, NodeId, StateType, Term,
+};
 use std::collections::BTreeMap;
 use timeline::Timeline;
 
@@ -114,6 +116,7 @@ impl Record {
         for event in &events {
             self.note(step, event, cluster);
         }
+        self.note_fleeting_changes(step, &events);
         self.steps.push(Step {
             input,
             events,
@@ -130,6 +133,26 @@ impl Record {
                 |name: &&String| !self.vanished.contains_key(*name) && said.has_vanished(name);
             let names = Vec::from_iter(self.writes.keys().filter(is_new).cloned());
             self.vanished.extend(names.into_iter().map(|name| (name, step)));
+        }
+    }
+
+    /// Notes the forwarded membership changes that a leader appends and loses within one step. The
+    /// event of their removal does not have their names.
+    fn note_fleeting_changes(&mut self, step: usize, events: &[Event]) {
+        let removed = events.iter().flat_map(|event| match event {
+            Event::Log(LogEvent::Truncated { removed, .. }) => &removed[..],
+            _ => &[],
+        });
+        for pair in events.windows(2) {
+            if let [Event::Network(NetworkEvent::Delivered { message }), appended] = pair
+                && let Event::Log(LogEvent::Appended { node, first, .. }) = *appended
+                && let [proposed] = message.text.message().entries.as_slice()
+                && let Some(lost) = removed.clone().find(|it| it.conf_change && it.index == first)
+                && message.kind == MessageType::MsgProp
+                && let Some(write) = self.writes.get_mut(&name_of(proposed))
+            {
+                write.appends.push(Sighting { step, node, index: first, term: lost.term });
+            }
         }
     }
 
@@ -335,7 +358,7 @@ impl Step {
     pub(super) fn entries_of(&self, node: &NodeView, name: &str) -> Vec<&Entry> {
         let entries =
             (node.log.first..=node.log.last).filter_map(|at| self.cluster.entry(node.id, at));
-        entries.filter(|it| name_of(it) == name).collect()
+        entries.filter(|it| !it.data.is_empty() && name_of(it) == name).collect()
     }
 
     pub(super) fn log_holders(&self, name: &str) -> Vec<NodeId> {

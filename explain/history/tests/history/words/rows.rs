@@ -79,7 +79,10 @@ pub(super) const RULES: Rules = &[
     ("Deliver {t} from {n} to {n}", |s| s.handles_message(MessageInput::Deliver)),
     ("{t} from {n} to {n} is duplicated", |s| s.handles_message(MessageInput::Duplicate)),
     ("{t} from {n} to {n} is held", |s| s.handles_message(MessageInput::Hold)),
-    ("{t} from {n} to {n} is released", |s| s.handles_message(MessageInput::Release)),
+    ("{t} from {n} to {n} is released", |s| {
+        // Releasing a link releases its messages too.
+        s.handles_message(MessageInput::Release) || s.is_network_input(NetworkInput::HoldLink { from: s.node(0), to: s.node(1), on: false })
+    }),
     ("Modified Raft: the rule {t} is off", |s| {
         matches!(s.now().input, Input::Set(Setting::Rule { rule, on: false }) if rule.name() == s.texts[0])
     }),
