@@ -186,6 +186,7 @@ pub(crate) fn bind(profile: Profile, module: &Path, dir: &Path) -> Result<()> {
         .input_path(module)
         .web(true)?
         .typescript(false)
+        .demangle(false)
         .omit_default_module_path(false)
         .remove_name_section(true)
         .remove_producers_section(true)
