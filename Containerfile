@@ -3,7 +3,7 @@
 #   podman build -t raftglass .
 #   podman run --rm -p 8080:8080 --read-only --tmpfs /tmp raftglass
 
-FROM docker.io/library/rust:1.100.1-bookworm AS build
+FROM docker.io/library/rust:1.100.1-trixie AS build
 WORKDIR /raftglass
 COPY . .
 # The URL of the repository, for the manual's links to the source. It is optional.

@@ -21,10 +21,10 @@ jobs:
       contents: write # to push to gh-pages
       pages: write # to request a Pages build
     steps:
-      - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - name: Install Rust
         run: rustup toolchain install 1.100.1 --profile minimal && rustup default 1.100.1
-      - uses: Swatinem/rust-cache@6323deb102c322ba6fcbdcafc7e3dddab59af2b6 # v2.9.2
+      - uses: Swatinem/rust-cache@d1527c8f67ef9af357290475d4af4b0fab8f12e0 # v2.9.3
         if: github.ref_type != 'tag' # a release is built from its sources alone
         with:
           cache-bin: false # a restored ~/.cargo/bin can break rustup's proxies on a newer runner image

@@ -11,7 +11,7 @@ use crate::{
 };
 
 const PACKAGES: [&str; 4] =
-    ["eslint@10.17.0", "@eslint/js@10.0.1", "globals@17.16.0", "typescript@7.1.2"];
+    ["eslint@10.18.0", "@eslint/js@10.0.1", "globals@17.16.0", "typescript@7.1.2"];
 
 const ESLINT_CONFIG: &str = "eslint.config.mjs";
 
