@@ -1,4 +1,4 @@
-# Each group makes one pull request, because its tests take most of an hour.
+# Each group makes one pull request, because its tests take long.
 version: 2
 updates:
   - package-ecosystem: cargo

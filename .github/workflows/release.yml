@@ -23,7 +23,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     steps:
-      - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - name: Compare the tag with the version
         if: github.ref_type == 'tag'
         run: hosting/check-tag.sh "$TAG"
@@ -32,21 +32,21 @@ jobs:
     needs: version
     uses: ./.github/workflows/test.yml
     with:
-      all: true
+      options: --all
 
   site:
     needs: version
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - name: Install Rust
         run: rustup toolchain install 1.100.1 --profile minimal && rustup default 1.100.1
       - name: Build the site and the single-file page
         run: cargo xtask single-file raftglass.html
       - name: Archive the site
         run: mv dist raftglass-site && tar --create --gzip --file raftglass-site.tar.gz raftglass-site
-      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+      - uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with:
           name: raftglass-site
           path: |
@@ -71,7 +71,7 @@ jobs:
       EXTENSION: ${{ matrix.extension }}
       TRIPLE: ${{ matrix.target }}
     steps:
-      - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - name: Install Rust
         run: rustup toolchain install 1.100.1 --profile minimal --target "$TRIPLE" && rustup default 1.100.1
       # The Visual C++ runtime is not part of Windows, so it is linked statically. Unlike RUSTFLAGS, `--config` does not
@@ -97,7 +97,7 @@ jobs:
           cp "$NAME$EXTENSION" "archive/$NAME/raftglass$EXTENSION"
           cargo xtask licenses "archive/$NAME"
           tar --create --gzip --file "$NAME.tar.gz" -C archive "$NAME"
-      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+      - uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with:
           name: ${{ env.NAME }}
           path: |
@@ -115,7 +115,7 @@ jobs:
     env:
       GH_TOKEN: ${{ github.token }}
     steps:
-      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+      - uses: actions/download-artifact@9000827ccba6bdab643e8b6fd33ac0654aef8333 # v8.0.2
         with:
           pattern: raftglass-*
           merge-multiple: true

@@ -1,4 +1,5 @@
-# Runs the checks for a release once a week. GitHub disables a workflow with a schedule in forks, so test.yml has none.
+# Runs the checks for a release once a week, from a new seed. GitHub disables a workflow with a schedule in forks, so
+# test.yml has none.
 name: weekly
 
 on:
@@ -12,4 +13,4 @@ jobs:
   test:
     uses: ./.github/workflows/test.yml
     with:
-      all: true
+      options: --all --seed ${{ github.run_id }}

@@ -18,7 +18,7 @@ use crate::{
     page::target_dir,
     process::{Binaries, cargo, exit_code, output, run as run_command},
     serve, single_file,
-    suite::{self, CargoTest, Scope},
+    suite::Suite,
     trunk,
 };
 
@@ -37,14 +37,10 @@ pub(crate) fn run(mut args: Arguments) -> Result<ExitCode> {
             serve::serve(port)?;
         }
         "test" => {
-            let scope = if args.contains("--all") { Scope::Release } else { Scope::Change };
-            let cargo_test = match (args.contains("--web"), args.contains("--rest")) {
-                (true, _) => CargoTest::LeftOut,
-                (false, true) => CargoTest::OnlyIgnored,
-                (false, false) => CargoTest::Run,
-            };
+            let (is_release, seed) = (args.contains("--all"), args.opt_value_from_str("--seed")?);
+            let part = args.opt_free_from_str()?;
             reject_extra_args(args)?;
-            suite::test(scope, cargo_test)?;
+            Suite { part, is_release, seed }.run()?;
         }
         "build" => {
             let to = args.opt_free_from_os_str(|path| Ok::<_, &str>(PathBuf::from(path)))?;

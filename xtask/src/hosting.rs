@@ -6,7 +6,7 @@ use std::{env, fs, process};
 use anyhow::Result;
 
 use crate::{
-    extras::{DEBIAN_PACKAGES, TRUNK_VERSION},
+    extras::{DEBIAN_PACKAGES, TRUNK},
     manual,
     page::{MODULE, copy_index, copy_static, files_in},
 };
@@ -64,11 +64,19 @@ fn main_is_published_after_a_build_and_a_smoke_test_alone() {
 }
 
 #[test]
-fn the_native_tests_and_the_browser_tests_do_not_wait_for_each_other() {
-    for (name, command) in [("native", "cargo test "), ("browser", "cargo xtask test --web")] {
-        let text = job("test", name);
-        assert!(text.contains(command) && !text.contains("needs:"), "{text}");
-    }
+fn each_part_of_the_checks_is_a_job_that_waits_for_no_other() {
+    let text = job("test", "checks");
+    assert!(
+        text.contains("part: [lints, native, browser]\n") && !text.contains("needs:"),
+        "{text}"
+    );
+    assert!(text.contains("cargo xtask test ${{ matrix.part }}"), "{text}");
+}
+
+#[test]
+fn the_weekly_run_has_the_full_sweeps_and_a_new_seed() {
+    let text = job("weekly", "test");
+    assert!(text.contains("options: --all --seed ${{ github.run_id }}\n"), "{text}");
 }
 
 #[test]
@@ -80,22 +88,20 @@ fn a_pages_build_is_requested_after_the_push() {
 
 #[test]
 fn the_workflow_installs_the_tools_of_the_release_checks() {
-    let text = job("test", "browser");
+    let text = job("test", "checks");
     let commands = text.lines().filter(|line| line.contains("apt-get install"));
     let words = Vec::from_iter(commands.flat_map(str::split_whitespace));
     // The runner's image has Firefox.
     for package in DEBIAN_PACKAGES.into_iter().filter(|package| *package != "firefox-esr") {
         assert!(words.contains(&package), "test.yml does not install {package}");
     }
-    assert!(text.contains(&format!("cargo install --locked trunk@{TRUNK_VERSION}\n")), "{text}");
 }
 
 #[test]
 fn the_configuration_and_the_docs_name_the_same_version_of_trunk() -> Result<()> {
-    let (series, _patch) = TRUNK_VERSION.rsplit_once('.').expect("a version has three parts");
+    let (_, series) = TRUNK.split_once('~').expect("it names a series");
     let requirement = format!("trunk-version = \">=0.21.14, <={series}\"");
     assert!(read("Trunk.toml").contains(&requirement), "expected {requirement} in Trunk.toml");
-    let package = format!("trunk@{TRUNK_VERSION}");
     for file in [user_files::list(root())?, user_files::list(root().join("docs"))?].concat() {
         // The changelog also describes earlier releases.
         if file.extension().is_none_or(|it| it != "md") || file.ends_with("CHANGELOG.md") {
@@ -104,7 +110,7 @@ fn the_configuration_and_the_docs_name_the_same_version_of_trunk() -> Result<()>
         for rest in fs::read_to_string(&file)?.split("cargo install ").skip(1) {
             let arguments = rest.split(['`', '\n', '#', '&']).next().unwrap_or_default();
             for word in arguments.split_whitespace().filter(|word| word.starts_with("trunk")) {
-                assert_eq!(word, package, "{}", file.display());
+                assert_eq!(word, TRUNK, "{}", file.display());
             }
         }
     }

@@ -1,7 +1,4 @@
-//! Checks formatting and runs clippy on all Rust code: the workspace, the WebAssembly modules
-//! and the fuzzer.
-//!
-//! The native run includes the listing of the released API, which is a member of the workspace.
+//! Checks formatting and runs clippy on all Rust code: the workspace and the fuzzer.
 
 use anyhow::Result;
 
@@ -23,15 +20,7 @@ pub(crate) fn check_format() -> Result<()> {
 /// new compiler cannot break a build.
 pub(crate) fn run_clippy() -> Result<()> {
     all([
-        clippy(&[
-            "--workspace",
-            "--exclude",
-            page::MODULE,
-            "--exclude",
-            page::PUZZLE,
-            "--all-targets",
-            "--features=e2e/browser,bench/simulator",
-        ]),
+        clippy(&["--workspace", "--all-targets", "--features=e2e/browser,bench/simulator"]),
         // The workspace enables the feature `calls`, which users of these libraries do not.
         clippy(&["--package=raft-core", "--package=cluster"]),
         // Without its default feature the fuzzer does not compile libFuzzer, which needs a C++
@@ -40,11 +29,10 @@ pub(crate) fn run_clippy() -> Result<()> {
     ])
 }
 
-/// Fails on any warning in the WebAssembly modules, their tests, or their libraries. The native run
-/// omits the two modules that use Yew, so that Yew and `web-sys` are checked only once.
+/// Fails on any warning in the code that only the WebAssembly modules have.
 pub(crate) fn run_clippy_for_wasm() -> Result<()> {
-    let packages = [page::MODULE, page::LOGS, page::PUZZLE].map(|name| ["--package", name]);
-    clippy(&[&["--all-targets", "--target", page::TARGET], packages.as_flattened()].concat())
+    let selection = ["--package=script", "--package=i18n", "--features=i18n/nameless-keys"];
+    clippy(&[&selection[..], &["--target", page::TARGET]].concat())
 }
 
 fn clippy(selection: &[&str]) -> Result<()> {

@@ -27,6 +27,7 @@ mod single_file;
 mod suite;
 #[cfg(all(test, unix))]
 mod suite_tests;
+mod test_commands;
 mod test_output;
 #[cfg(test)]
 mod tidy;
@@ -38,10 +39,10 @@ use std::{env, process::ExitCode};
 
 const HELP: &str = "\
 cargo xtask serve [--port N]     serves the web app at http://127.0.0.1:8080 (or port N) and rebuilds it when a file changes
-cargo xtask test                 runs `cargo test` and its ignored tests, checks formatting, lints and the released API, and tests the site in Chromium
-cargo xtask test --rest          the same without `cargo test`
-cargo xtask test --web           the same without `cargo test` and its ignored tests
+cargo xtask test                 runs the lints, the native tests and the browser tests, with a sample of each sweep
+cargo xtask test PART            runs only one of these parts: lints, native or browser
 cargo xtask test --all           also runs the full sweeps, and checks Firefox, WebKit, site generators, docs and packages
+cargo xtask test --seed N        starts every sweep at the seed N
 cargo xtask build [DIR]          builds the static site in dist/ or DIR, which must be empty or contain an earlier build
 cargo xtask single-file [PATH]   builds the web app as one HTML file that needs no server, at dist/raftglass.html or PATH
 cargo xtask licenses DIR         writes the licence files that must accompany a CLI binary for this system into DIR

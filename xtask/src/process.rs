@@ -8,7 +8,7 @@ use std::{
 
 use anyhow::{Context, Result, bail, ensure};
 
-use crate::page::target_dir;
+use crate::{page::target_dir, test_commands::Sweeps};
 
 /// Returns a command for the cargo that started xtask, with the workspace root as its directory.
 pub(crate) fn cargo() -> Command {
@@ -30,24 +30,6 @@ fn node_program_on(system: &str, name: &str) -> String {
     }
 }
 
-/// The size of the sweeps, which also decides how the native tests are compiled.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Sweeps {
-    /// A sample of each, as in a plain `cargo test`.
-    Sample,
-    Full,
-}
-
-impl Sweeps {
-    /// Returns the name of the cargo profile, and that of its directory.
-    pub(crate) fn profile(self) -> (&'static str, &'static str) {
-        match self {
-            Self::Sample => ("test", "debug"),
-            Self::Full => ("sweep", "sweep"),
-        }
-    }
-}
-
 /// Where the binaries of the workspace come from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Binaries {
@@ -62,15 +44,17 @@ impl Binaries {
     /// Builds the binary `name` if necessary, and returns a command that runs it in the workspace
     /// root.
     pub(crate) fn command(self, name: &str) -> Result<Command> {
-        let (build, dir) = match self {
+        let dir = match self {
             Self::BuiltByTests(sweeps) => {
-                let (profile, dir) = sweeps.profile();
-                (["test", "--no-run", "--profile", profile], dir)
+                run(sweeps.native_tests().args(["--no-run", "--quiet"]))?;
+                sweeps.binaries_dir()
             }
-            Self::BuildOnDemand => (["build", "--workspace", "--bin", name], "debug"),
+            Self::BuildOnDemand => {
+                run(cargo().args(["build", "--quiet", "--workspace", "--bin", name]))?;
+                target_dir().join("debug")
+            }
         };
-        run(cargo().args(build).arg("--quiet"))?;
-        let mut command = Command::new(target_dir().join(dir).join(name));
+        let mut command = Command::new(dir.join(name));
         command.current_dir(root());
         Ok(command)
     }

@@ -18,7 +18,8 @@ pub(crate) enum MissingTool {
     /// The step is skipped.
     #[default]
     Skip,
-    /// The step fails, because nobody reads the summary of a CI run that passed.
+    /// The step fails, because a release needs every check, and nobody reads the summary of a CI run
+    /// that passed.
     Fail,
 }
 
@@ -83,7 +84,7 @@ impl Report {
             (Err(advice), MissingTool::Fail) => self.steps.push(FinishedStep {
                 name: name.to_owned(),
                 duration: Duration::ZERO,
-                error: Some(format!("cannot be skipped while CI is set: {advice:#}")),
+                error: Some(format!("cannot be skipped in CI or with --all: {advice:#}")),
             }),
         }
         tool.ok()

@@ -1,7 +1,4 @@
-//! Runs `cargo test`, and finds the failed tests, the skipped tests and the times in its output.
-//!
-//! Rust's test harness cannot skip a test at run time. A compatibility test of `--all` that lacks
-//! an optional tool therefore writes a line that starts with [`SKIPPED`] to stderr, and passes.
+//! Runs `cargo test`, and finds the failed tests and the times in its output.
 
 use std::{
     env,
@@ -17,9 +14,6 @@ use anyhow::{Context, Result, bail};
 
 use crate::{process::command_line, report::Report};
 
-/// The start of the line with which a test reports that it skipped itself.
-pub(crate) const SKIPPED: &str = "skipped: ";
-
 /// How long to wait for more output after cargo has exited. A process that a test left behind can
 /// keep the pipes open forever.
 const LAST_OUTPUT: Duration = Duration::from_secs(5);
@@ -27,8 +21,8 @@ const LAST_OUTPUT: Duration = Duration::from_secs(5);
 /// The number of failed tests that an error names.
 const MAX_NAMES: usize = 20;
 
-/// Runs tests and shows their output. Records those that skip themselves and the time of each
-/// binary in `report`, and returns an error that names the tests that fail.
+/// Runs tests and shows their output. Records the time of each binary in `report`, and returns an
+/// error that names the tests that fail.
 pub(crate) fn run_tests(command: &mut Command, report: &mut Report) -> Result<()> {
     if io::stdout().is_terminal() && env::var_os("NO_COLOR").is_none() {
         command.env("CARGO_TERM_COLOR", "always");
@@ -68,14 +62,11 @@ fn forward(from: impl Read + Send + 'static) -> Receiver<String> {
     lines
 }
 
-/// Records the skipped tests and the times in `report`, and returns the failed tests.
+/// Records the times in `report`, and returns the failed tests.
 fn read_output(lines: impl Iterator<Item = String>, report: &mut Report) -> Vec<String> {
     let (mut binary, mut failed) = (None, Vec::new());
     for line in lines {
-        // A test can write this while the harness is in the middle of a line.
-        if let Some((_, what)) = line.split_once(SKIPPED) {
-            report.record_skipped(what);
-        } else if let Some(test) = line.strip_suffix(" ... FAILED") {
+        if let Some(test) = line.strip_suffix(" ... FAILED") {
             failed.push(test.to_owned());
         } else if let Some(name) = started_binary(&line) {
             binary = Some(name);
@@ -104,7 +95,7 @@ fn binary_result(line: &str) -> Option<(&str, Duration)> {
     Some((passed, Duration::try_from_secs_f64(seconds.parse().ok()?).ok()?))
 }
 
-#[cfg(all(test, unix))]
+#[cfg(test)]
 mod tests {
     use super::*;
 
@@ -126,27 +117,10 @@ mod tests {
         assert_eq!(rows, ["67.1 s  truth, 13 passed", "0.5 s  story, 11 passed"]);
     }
 
-    /// The test runs itself again with captured output. Otherwise the script's lines would end up
-    /// in the summary of the real test run.
     #[test]
-    fn skipped_and_failed_tests_reach_the_summary() -> Result<()> {
-        const INNER: &str = "RAFTGLASS_INNER_TEST";
-        if env::var_os(INNER).is_none() {
-            let mut inner = Command::new(env::current_exe()?);
-            inner.args(["skipped_and_failed_tests_reach_the_summary", "--nocapture"]);
-            let output = inner.env(INNER, "1").output()?;
-            assert!(output.status.success(), "{output:?}");
-            assert!(String::from_utf8(output.stdout)?.contains("1 passed"));
-            return Ok(());
-        }
-        let script = "echo 'test a ... ok'; echo 'test b ... FAILED'; \
-                      for i in 1 2; do echo 'skipped: c: install d' >&2; done; exit 101";
-        let mut report = Report::default();
-        let result = run_tests(Command::new("sh").args(["-c", script]), &mut report);
-        let error = result.expect_err("a test failed").to_string();
-        assert!(error.ends_with("exit 101\n  test b"), "{error}");
-        let summary = report.summary();
-        assert_eq!(summary.matches("skipped: c: install d\n").count(), 1);
-        Ok(())
+    fn only_the_failed_tests_are_named() {
+        let output = ["test a ... ok", "test b ... FAILED", "test c ... ignored"];
+        let failed = read_output(output.into_iter().map(str::to_owned), &mut Report::default());
+        assert_eq!(failed, ["test b"]);
     }
 }
