@@ -28,8 +28,8 @@ pub(crate) const DEBIAN_PACKAGES: [&str; 6] =
 /// Programs from crates.io, which Debian does not package. geckodriver drives Firefox.
 const CRATES: [&str; 3] = [TRUNK, "geckodriver@0.37.1", "mdbook@0.5.4"];
 
-/// Site generators from PyPI, each after its program. Jupyter Book also installs Sphinx. Its version
-/// 2 is another program, whose pages can embed only an iframe.
+/// Site generators from PyPI, each after its program. Jupyter Book also installs Sphinx. Its
+/// version 2 is another program, whose pages can embed only an iframe.
 const PYTHON_PACKAGES: [(&str, &str); 3] = [
     ("mkdocs", "mkdocs==1.6.1"),
     ("jupyter-book", "jupyter-book==1.0.4.post1"),
@@ -87,8 +87,8 @@ fn test_trunk_build(browser: &Browser, report: &mut Report) -> Result<()> {
     Ok(())
 }
 
-/// Returns the directory for these tools. It is cargo's `CARGO_TARGET_TMPDIR`, so the sites that the
-/// tests write there find the Node.js packages.
+/// Returns the directory for these tools. It is cargo's `CARGO_TARGET_TMPDIR`, so the sites that
+/// the tests write there find the Node.js packages.
 fn tools_dir() -> PathBuf {
     target_dir().join("tmp")
 }

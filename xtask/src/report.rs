@@ -18,8 +18,8 @@ pub(crate) enum MissingTool {
     /// The step is skipped.
     #[default]
     Skip,
-    /// The step fails, because a release needs every check, and nobody reads the summary of a CI run
-    /// that passed.
+    /// The step fails, because a release needs every check, and nobody reads the summary of a CI
+    /// run that passed.
     Fail,
 }
 

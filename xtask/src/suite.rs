@@ -112,7 +112,8 @@ impl Suite {
         let builds_site = self.has(Part::Browser) && tools.wasm_target.is_some();
         thread::scope(|threads| {
             if builds_site {
-                // This uses the cores that the other steps leave idle. The step "page" reports errors.
+                // This uses the cores that the other steps leave idle. The step "page" reports
+                // errors.
                 threads.spawn(dist::compile);
             }
             if self.has(Part::Lints) {

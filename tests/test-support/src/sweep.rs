@@ -1,9 +1,9 @@
 //! The size of every sweep over seeds, random cases or a large set of inputs.
 //!
 //! A test names its full size, which `cargo xtask test --all` runs. `RAFTGLASS_SWEEP` gives the
-//! percentage of that size to run, and can exceed 100. `RAFTGLASS_SEED` gives the first seed. A seed
-//! that once found a fault must depend on neither: list such a seed in the test, or in the file of
-//! proptest's regressions.
+//! percentage of that size to run, and can exceed 100. `RAFTGLASS_SEED` gives the first seed. A
+//! seed that once found a fault must depend on neither: list such a seed in the test, or in the
+//! file of proptest's regressions.
 //!
 //! A sweep that takes more than a few seconds runs its cases with [`map`] or [`for_each`].
 

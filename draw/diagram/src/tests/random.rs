@@ -397,7 +397,8 @@ fn in_random_free_play_nothing_overlaps_and_every_mark_agrees_with_the_events() 
                 }
                 context.depth = Depth::ALL[rng.below(2) as usize];
                 context.locale = [Locale::EN, Locale::ZH][rng.below(2) as usize];
-                // Most steps have a count, which would replace the state machines in the side panel.
+                // Most steps have a count, which would replace the state machines in the side
+                // panel.
                 if rng.below(3) == 0 {
                     context.run.evidence.counts.clear();
                 }

@@ -207,7 +207,8 @@ impl<'a> Moment<'a> {
             spare.push(id);
             if is_quorum(&spare) {
                 spare.pop();
-                // The leader's own limits would hold back the other voters too, whatever their faults.
+                // The leader's own limits would hold back the other voters too, whatever their
+                // faults.
                 if delay.slowness.is_only_limits() {
                     return Delay { ms, slowness: delay.slowness };
                 }

@@ -71,7 +71,8 @@ fn every_report_about_a_trace_is_true_of_the_run_at_that_time() {
         }
         for (at, reports) in open {
             for Report { mut sentences, args, .. } in reports {
-                // A message that never arrives can be reported as lost at any time after it is sent.
+                // A message that never arrives can be reported as lost at any time after it is
+                // sent.
                 let judge = Judge::new(&oracle, &args);
                 let is_meant =
                     |(sent, message): &(u64, _)| *sent <= at && judge.names_link_and_type(message);

@@ -13,7 +13,8 @@ use raft_core::{ProgressState, StateType};
 use std::collections::BTreeMap;
 use timeline::Timeline;
 
-/// Returns whether a node's log up to `last` has every committed entry, and one of the leader's term.
+/// Returns whether a node's log up to `last` has every committed entry, and one of the leader's
+/// term.
 fn has_caught_up(run: &Timeline, node: u64, last: u64) -> bool {
     let (nodes, entry) = (run.lab().nodes(), run.lab().entries(node, last..=last).pop());
     let term = entry.map(|it| it.term);
