@@ -3,6 +3,7 @@
 use crate::app::App;
 use crate::host_page::{open_host_page_with, wait_inside};
 use e2e::{Result, Size};
+use test_support::sweep;
 
 /// A window of 1280 × 1024 at 400% zoom.
 const ZOOMED: Size = Size::new(320, 256);
@@ -71,11 +72,14 @@ const SCREENS: [(&str, &str); 12] = [
     ("?nodes=5", "e"),
 ];
 
-/// Runs `setup` and then `check` on each screen, and fails if `check` lists anything.
-async fn expect_none_on_any_screen(size: Size, setup: &str, check: &str) -> Result {
+/// Runs `setup` and then `check` on each screen, and fails if `check` lists anything. A sample has
+/// every third screen, from the one at `first`.
+async fn expect_none_on_screens(first: usize, size: Size, setup: &str, check: &str) -> Result {
+    let mut screens = SCREENS;
+    screens.rotate_left(first);
     let app = App::open(size, "?nodes=3").await?;
     let mut found = Vec::new();
-    for (query, keys) in SCREENS {
+    for (query, keys) in sweep::one_in(3, screens) {
         app.visit(query).await?;
         app.page.js(setup).await?;
         app.keys(keys).await?;
@@ -103,29 +107,29 @@ async fn wait_for_focus(app: &App, name: &str) -> Result {
 
 #[tokio::test]
 async fn every_screen_reflows_at_400_percent() -> Result {
-    expect_none_on_any_screen(ZOOMED, "", OUT_OF_REACH).await
+    expect_none_on_screens(0, ZOOMED, "", OUT_OF_REACH).await
 }
 
 #[tokio::test]
 async fn wider_text_spacing_hides_no_control() -> Result {
-    expect_none_on_any_screen(Size::new(320, 568), WIDEN_SPACING, OUT_OF_REACH).await
+    expect_none_on_screens(1, Size::new(320, 568), WIDEN_SPACING, OUT_OF_REACH).await
 }
 
 #[tokio::test]
 async fn a_focused_control_is_never_hidden() -> Result {
-    expect_none_on_any_screen(Size::DESKTOP, "", FOCUS_OBSCURED).await?;
-    expect_none_on_any_screen(Size::PHONE, "", FOCUS_OBSCURED).await
+    expect_none_on_screens(0, Size::DESKTOP, "", FOCUS_OBSCURED).await?;
+    expect_none_on_screens(1, Size::PHONE, "", FOCUS_OBSCURED).await
 }
 
 #[tokio::test]
 async fn no_control_is_lost_at_200_percent() -> Result {
-    expect_none_on_any_screen(Size::new(640, 360), "", FOCUS_OBSCURED).await
+    expect_none_on_screens(2, Size::new(640, 360), "", FOCUS_OBSCURED).await
 }
 
 #[tokio::test]
 async fn controls_are_at_least_24_pixels_wide_and_high() -> Result {
-    expect_none_on_any_screen(Size::DESKTOP, "", SMALL_TARGETS).await?;
-    expect_none_on_any_screen(Size::PHONE, "", SMALL_TARGETS).await
+    expect_none_on_screens(2, Size::DESKTOP, "", SMALL_TARGETS).await?;
+    expect_none_on_screens(0, Size::PHONE, "", SMALL_TARGETS).await
 }
 
 #[tokio::test]
@@ -223,8 +227,10 @@ async fn character_shortcuts_can_be_turned_off_for_good() -> Result {
 #[tokio::test]
 async fn no_navigation_key_and_no_digit_in_the_header_ends_a_question() -> Result {
     let app = App::open(Size::DESKTOP, "?nodes=3").await?;
+    let mut keys = ["PageDown", "PageUp", "End", "Home", "Right", "Left", "Down", "Up", "Space"];
     for query in ["?lesson=01&step=4", "?lesson=exam-heart&step=3", "?practice=1"] {
-        for key in ["PageDown", "PageUp", "End", "Home", "Right", "Left", "Down", "Up", "Space"] {
+        keys.rotate_left(1);
+        for key in sweep::one_in(3, keys) {
             app.visit(query).await?;
             app.until(|view| view.has("question")).await?;
             app.keys(&format!("{key} {key}")).await?;

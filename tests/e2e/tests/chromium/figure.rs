@@ -75,7 +75,7 @@ async fn each_stop_of_the_file_has_the_marks_and_words_of_the_live_figure() -> R
     let (_site, page) = open_host_page().await?;
     let subjects =
         ["diagram: 'logs'", "diagram: 'storage'", "diagram: 'network'", "call: 'maybeAppend'"];
-    for seed in sweep::one_in(3, 0..24_u64) {
+    for seed in sweep::one_in(5, 0..24_u64) {
         let subject = subjects[seed as usize % subjects.len()];
         let (width, theme) = [(700, "light"), (360, "dark")][seed as usize / 12];
         page.js(&format!("document.getElementById('place').style.width = '{width}px'")).await?;

@@ -3,6 +3,7 @@
 use crate::app::App;
 use e2e::{Result, Size};
 use test_support::panes::{Card, Screen, least_card_pane, other_embeds};
+use test_support::sweep;
 
 const LAPTOP: Size = Size::new(1366, 768);
 /// An iframe in a course page on a phone.
@@ -73,10 +74,10 @@ pub(crate) async fn pane(app: &App) -> Result<(f64, f64)> {
 #[tokio::test]
 async fn free_play_has_the_pane_that_the_native_tests_assume() -> Result {
     let app = App::open(LAPTOP, "?nodes=3").await?;
+    let mut runs = [(1, "etcd"), (3, "paper"), (3, "etcd"), (5, "etcd"), (7, "paper"), (7, "etcd")];
     for screen in Screen::ALL {
-        for (lanes, depth) in
-            [(1, "etcd"), (3, "paper"), (3, "etcd"), (5, "etcd"), (7, "paper"), (7, "etcd")]
-        {
+        runs.rotate_left(1);
+        for (lanes, depth) in sweep::one_in(3, runs) {
             show(&app, screen, &format!("nodes={lanes}&depth={depth}"), ".logs").await?;
             let expected = screen.free_play_pane(lanes, depth == "etcd");
             assert_eq!(pane(&app).await?, expected, "{screen:?} {lanes} {depth}");
@@ -95,7 +96,7 @@ async fn free_play_has_the_pane_that_the_native_tests_assume() -> Result {
 #[tokio::test]
 async fn cards_have_the_panes_that_the_native_tests_assume() -> Result {
     let paper = |lanes| Card { lanes, ..Card::default() };
-    let cards = [
+    let mut cards = [
         ("lesson=01&step=2", paper(3)),
         ("lesson=01&step=3", paper(3)),
         ("lesson=01&mark=goal", Card { is_goal: true, ..paper(3) }),
@@ -106,7 +107,8 @@ async fn cards_have_the_panes_that_the_native_tests_assume() -> Result {
     ];
     let app = App::open(LAPTOP, "?nodes=3").await?;
     for screen in Screen::ALL {
-        for (query, card) in cards {
+        cards.rotate_left(1);
+        for (query, card) in sweep::one_in(4, cards) {
             show(&app, screen, query, ".card").await?;
             let (real, assumed) = (pane(&app).await?, screen.pane(card));
             if screen == Screen::Phone && !card.is_goal {

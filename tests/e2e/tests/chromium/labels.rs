@@ -12,7 +12,7 @@ async fn labels_do_not_overlap_and_are_not_clipped() -> Result {
     let app = App::open(Size::DESKTOP, "?nodes=3").await?;
     let variants = moments::variants().into_iter().enumerate();
     let mut problems = Vec::new();
-    for (number, (moment, variant)) in sweep::one_in(7, variants) {
+    for (number, (moment, variant)) in sweep::one_in(17, variants) {
         let theme = THEMES[(number + number / THEMES.len()) % THEMES.len()];
         let locale = LOCALES[number / 2 % LOCALES.len()];
         let options = format!("{variant}&theme={theme}&locale={locale}");

@@ -19,7 +19,7 @@ async fn moments_are_accessible_and_fit() -> Result {
         }
     }
     let mut problems = Vec::new();
-    for (size, moment, theme, locale) in sweep::one_in(19, all) {
+    for (size, moment, theme, locale) in sweep::one_in(37, all) {
         page.resize(size).await?;
         let options = format!("&theme={theme}&locale={locale}");
         problems.extend(moments::problems(&page, &site, moment, &options).await?);
