@@ -363,8 +363,11 @@ fn to_script_error(error: SyntaxError, text: &str, line_starts: &[LineStart]) ->
     let rest = text.get(offset..).unwrap_or("");
     let column = text.get(start..offset).unwrap_or("").chars().count() + 1;
     let found = first_token(rest);
-    let SyntaxError { expected, similar, .. } = error;
+    let SyntaxError { expected, similar, length, .. } = error;
     let reason = match expected {
+        _ if let Some(length) = length => {
+            format!("expected {expected}, found {length} bytes").into()
+        }
         Expected::Command => Reason::UnknownCommand { word: found.unwrap_or_default(), similar },
         _ => Reason::Syntax { expected, similar, found },
     };

@@ -19,13 +19,15 @@ pub(super) struct SyntaxError {
     pub(super) expected: Expected,
     /// The known word to suggest, if any.
     pub(super) similar: Option<String>,
+    /// The length in bytes of what is there, if that is what is wrong with it.
+    pub(super) length: Option<usize>,
 }
 
 pub(super) type ParseResult<T> = Result<T, SyntaxError>;
 
 impl SyntaxError {
     pub(super) fn new(offset: usize, expected: impl Into<Expected>) -> Self {
-        Self { offset, expected: expected.into(), similar: None }
+        Self { offset, expected: expected.into(), similar: None, length: None }
     }
 
     /// Creates an error at the current offset of `input`.

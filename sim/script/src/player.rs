@@ -302,7 +302,7 @@ impl Player {
     fn push(&mut self, input: Input) -> Result<(), ScriptError> {
         if let Err(error) = self.run.timeline.push(input.clone()) {
             let spelled = commands::command_text(&input);
-            let command = self.stepping_command.unwrap_or(&spelled).to_owned();
+            let command = abbreviated(self.stepping_command.unwrap_or(&spelled));
             return Err(self.reject(Reason::Rejected { command, error }));
         }
         if should_have_effect(&input) && self.run.timeline.events().is_empty() {
@@ -380,6 +380,15 @@ impl Player {
                 ask.right = ask.answer.value_at(timeline, position);
             }
         }
+    }
+}
+
+/// Cuts a command with a long value, so that an error which quotes it stays readable.
+fn abbreviated(command: &str) -> String {
+    const MAX_CHARACTERS: usize = 80;
+    match command.char_indices().nth(MAX_CHARACTERS) {
+        Some((end, _)) => format!("{}…", &command[..end]),
+        None => command.to_owned(),
     }
 }
 

@@ -265,10 +265,10 @@ fn parse_syntax(input: &mut TokenStream<'_>) -> ParseResult<syntax::Syntax> {
     let tree = syntax::parse(input)?;
     match lex::offset(input) - start {
         0..=CONDITION_LIMIT => Ok(tree),
-        _ => Err(lex::SyntaxError::new(
-            start,
-            format!("a condition of at most {CONDITION_LIMIT} bytes"),
-        )),
+        length => {
+            let expected = format!("a condition of at most {CONDITION_LIMIT} bytes");
+            Err(lex::SyntaxError { length: Some(length), ..lex::SyntaxError::new(start, expected) })
+        }
     }
 }
 

@@ -29,6 +29,8 @@ fn very_long_invalid_lines_are_rejected() {
     );
     let long = format!("cluster\npropose 1 {}", "x".repeat(2_000));
     assert_rejected(&long, "line 2, column 11: expected a command of 1 to");
+    let error = count_steps(&format!("cluster\nput 1 x={}", "a".repeat(1_199))).unwrap_err();
+    assert!(error.contains("a…` is not possible") && error.len() < 300, "{error}");
 }
 
 #[test]
@@ -37,7 +39,10 @@ fn depth_and_length_of_conditions_are_limited() {
     assert_rejected(&expect("(".repeat(200_000)), "no more than 64 levels");
     assert_rejected(&expect("!".repeat(200_000)), "no more than 64 levels");
     assert_rejected(&expect("term(".repeat(200_000)), "no more than 64 levels");
-    assert_rejected(&expect("up(1) && ".repeat(100_000) + "up(1)"), "at most 4096 bytes");
+    assert_rejected(
+        &expect("up(1) && ".repeat(100_000) + "up(1)"),
+        "at most 4096 bytes, found 900005 bytes",
+    );
     assert_rejected(&expect("up(1) && ".repeat(100_000)), "expected a condition");
     assert_eq!(count_steps(&expect("!".repeat(62) + "up(1)")), Ok(0));
     let deepest = "(".repeat(63) + "up(1)" + &")".repeat(63);
