@@ -10,6 +10,7 @@ use cluster::view::{HostStage, WalRecordView};
 use narration::follow::Ballot;
 use raft_core::calls::Value;
 use raft_core::{MessageType, NodeId, Term};
+use status::Status;
 use timeline::Timeline;
 use timeline::journal::{Fact, Note, Topic};
 
@@ -136,7 +137,9 @@ impl Walk<'_> {
         // The last response that is counted has decided the round, if any has.
         let mut voters = round.counted.iter().rev().map(|(_, voter, _)| *voter);
         let decisive = voters.find_map(|voter| to_peers.iter().find(|(to, _)| *to == voter));
-        if let Some(&(voter, send)) = decisive.or(to_peers.first()) {
+        let responsive = self.responsive_nodes(round);
+        let promising = to_peers.iter().find(|(to, _)| responsive.contains(to));
+        if let Some(&(voter, send)) = decisive.or(promising).or(to_peers.first()) {
             self.add_request(round, voter, send);
             self.add_poll(round, voter);
         }
@@ -146,6 +149,18 @@ impl Walk<'_> {
             self.add(call, Line::Opening, Happening::Elected(round.term));
         }
         Some(())
+    }
+
+    /// Returns the nodes that could respond to the candidate when the round started.
+    fn responsive_nodes(&mut self, round: &Round) -> Vec<NodeId> {
+        let mut nodes = Vec::new();
+        self.past.visit(&[round.start], &mut |_, lab, _| {
+            let status = Status::of(lab);
+            if let Some(candidate) = status.node(round.candidate) {
+                nodes = status.node_ids_where(&|it| status.can_respond(it, candidate));
+            }
+        });
+        nodes
     }
 
     /// Adds the stops of a request for a vote and of its response, as far as they get.

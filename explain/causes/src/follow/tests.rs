@@ -134,6 +134,17 @@ fn an_entry_of_an_isolated_leader_ends_where_it_is_overwritten() {
 }
 
 #[test]
+fn before_any_response_the_request_to_a_running_voter_is_followed() {
+    let script = "cluster nodes=3 seed=1\ncrash 1\ncampaign 2\nrun 20ms";
+    let timeline = script::open(script, &Default::default()).expect("it runs");
+    let requested = follow(&timeline).stops.into_iter().find_map(|stop| match stop.happening {
+        Happening::VoteRequested(ballot) => Some(ballot.peer),
+        _ => None,
+    });
+    assert_eq!(requested, Some(3));
+}
+
+#[test]
 fn an_election_is_followed_from_the_tick_through_pre_vote_to_become_leader() {
     let script = "cluster nodes=3 seed=1 prevote=true\nrun until leader";
     let mut timeline = script::open(script, &Default::default()).expect("it runs");

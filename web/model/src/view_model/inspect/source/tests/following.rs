@@ -50,6 +50,15 @@ fn a_write_in_etcds_server_reaches_the_store_on_applyc() {
 }
 
 #[test]
+fn after_the_crash_of_a_leader_the_request_to_a_running_voter_is_followed() {
+    let mut store = start_page();
+    store.reduce(Command::Start(StartAction::CrashLeader));
+    store.watch_playback();
+    let told = follow_to_end(&mut store).concat();
+    assert!(told.contains("queues a") && !told.contains("for n1 in msgs"), "{told}");
+}
+
+#[test]
 fn the_write_of_the_start_page_is_followed_to_a_followers_store_and_back() {
     let mut store = start_page();
     let reasons = follow_to_end(&mut store);
