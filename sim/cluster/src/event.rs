@@ -46,3 +46,20 @@ texts! {
         Lab(event: LabEvent) => "{event}";
     }
 }
+
+impl Event {
+    /// Returns whether the event is the first of one delivered message, tick, host stage or report
+    /// of the transport. A step can have several such calls, as when a node resumes.
+    pub fn starts_call(&self) -> bool {
+        matches!(
+            self,
+            Event::Network(NetworkEvent::Delivered { .. })
+                | Event::Node(
+                    NodeEvent::Ticked { .. }
+                        | NodeEvent::StageDone { .. }
+                        | NodeEvent::UnreachableReported { .. }
+                        | NodeEvent::SnapshotReported { .. }
+                )
+        )
+    }
+}

@@ -5,6 +5,7 @@
 //! for a single message: deliver, delay, and hold followed by release. A link without loss or
 //! duplication uses only one random number per message, for its delay.
 mod faults;
+mod isolations;
 mod links;
 
 pub(crate) use faults::DuplicationCause;
@@ -17,6 +18,7 @@ use crate::prng::Prng;
 use crate::units::RATE_SCALE;
 use crate::version::SimulatorVersion;
 use crate::view::MessageView;
+use isolations::Isolations;
 use links::Links;
 use litemap::LiteMap;
 use raft_core::{Message, NodeId};
@@ -76,6 +78,7 @@ impl Envelope {
 pub(crate) struct Network {
     rng: Prng,
     pub(crate) links: Links,
+    pub(crate) isolations: Isolations,
     /// Whether the virtual clock runs. Arrivals are scheduled only while it does.
     clock: bool,
     in_flight: BTreeMap<MessageId, Envelope>,
@@ -105,6 +108,7 @@ impl Network {
         Self {
             rng,
             links: Links::new(config),
+            isolations: Isolations::default(),
             clock,
             in_flight: BTreeMap::new(),
             arrivals: BTreeSet::new(),

@@ -32,6 +32,12 @@ impl Cluster {
         host.into_iter().flat_map(Host::blocked_proposals)
     }
 
+    /// Returns whether a proposal with the write `id` waits for a node's `propc`.
+    pub fn has_blocked_write(&self, node: NodeId, id: RequestId) -> bool {
+        self.existing_host(node)
+            .is_ok_and(|host| host.has_blocked_write(id))
+    }
+
     /// Returns the fsynced entry at `index`, which a crash would bring back to the node's log.
     pub fn synced_entry(&self, node: NodeId, index: Index) -> Option<&Entry> {
         self.existing_host(node).ok()?.wal().synced_log().get(index)

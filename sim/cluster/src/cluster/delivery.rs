@@ -94,6 +94,24 @@ impl Cluster {
     }
 
     pub(super) fn apply_to_network(&mut self, input: &NetworkInput, step: &mut Step) {
+        let before = self.cuts();
+        self.change_links(input, step);
+        let cuts = self.cuts();
+        if cuts != before {
+            let isolated = (1..=self.node_count()).filter(|node| self.is_isolated(*node));
+            let isolated = Vec::from_iter(isolated);
+            self.network.isolations.follow(&isolated, &cuts);
+        }
+    }
+
+    /// Returns the end of a link that was isolated, if restoring that link has just connected it
+    /// again.
+    pub fn reconnected_by(&self, from: NodeId, to: NodeId) -> Option<NodeId> {
+        let ended = &self.network.isolations.ended;
+        [from, to].into_iter().find(|node| ended.contains(node))
+    }
+
+    fn change_links(&mut self, input: &NetworkInput, step: &mut Step) {
         let (now_ms, events) = (self.now_ms, &mut step.events);
         let links = &mut self.network.links;
         let (changed, event) = match input.clone() {

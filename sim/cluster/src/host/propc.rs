@@ -13,7 +13,7 @@ use crate::input::RequestId;
 use crate::storage::HostStorage;
 use crate::version::SimulatorVersion;
 use crate::view::{MessageView, ProposalView};
-use imbl::Vector;
+use imbl::{OrdSet, Vector};
 use raft_core::{ConfChangeV2, Entry, IntoConfChangeEntry, Message, NONE, NodeId, Raft};
 
 /// The state of the channel, and the proposals whose senders are blocked on it.
@@ -28,6 +28,8 @@ pub(super) struct Propc {
     can_block: bool,
     /// Oldest first.
     waiting: Vector<(ProposalView, Sender)>,
+    /// The request and the number of each waiting proposal that has a client's write.
+    writes: OrdSet<(RequestId, u64)>,
     /// The number of proposals that have had to wait on this host, also in earlier processes.
     pub(super) blocked_count: u64,
 }
@@ -52,6 +54,7 @@ impl Propc {
             nil: Some(BlockReason::NoLeader),
             can_block: version.blocks_proposals(),
             waiting: Vector::new(),
+            writes: OrdSet::new(),
             blocked_count,
         }
     }
@@ -81,6 +84,19 @@ impl Propc {
         self.waiting.len()
     }
 
+    fn push(&mut self, proposal: ProposalView, sender: Sender) {
+        self.writes.extend(write_key(&proposal));
+        self.waiting.push_back((proposal, sender));
+    }
+
+    fn remove(&mut self, position: usize) -> (ProposalView, Sender) {
+        let (proposal, sender) = self.waiting.remove(position);
+        if let Some(key) = write_key(&proposal) {
+            self.writes.remove(&key);
+        }
+        (proposal, sender)
+    }
+
     /// Iterates over the waiting proposals that came from other nodes.
     pub(super) fn forwarded_messages(&self) -> impl Iterator<Item = &MessageView> {
         self.waiting.iter().filter_map(|(_, sender)| match sender {
@@ -88,6 +104,10 @@ impl Propc {
             Sender::Write(_) | Sender::Change(_) => None,
         })
     }
+}
+
+fn write_key(proposal: &ProposalView) -> Option<(RequestId, u64)> {
+    Some((RequestId::of_write(&proposal.entry)?, proposal.number))
 }
 
 fn is_member(raft: &Raft<HostStorage>) -> bool {
@@ -111,7 +131,7 @@ impl RaftNode<'_> {
             entry,
             is_own_write: matches!(sender, Sender::Write(_)),
         };
-        propc.waiting.push_back((proposal.clone(), sender));
+        propc.push(proposal.clone(), sender);
         self.events.push(Event::Node(NodeEvent::ProposalBlocked {
             node: self.id,
             proposal,
@@ -162,6 +182,12 @@ impl Host {
         waiting.map(|(proposal, _)| proposal)
     }
 
+    /// Returns whether a proposal with the write `id` waits for `propc`.
+    pub(crate) fn has_blocked_write(&self, id: RequestId) -> bool {
+        let has_write = |propc: &Propc| propc.writes.range((id, 0)..=(id, u64::MAX)).count() > 0;
+        self.propc().is_some_and(has_write)
+    }
+
     /// Returns whether `node.run` can now receive a proposal that has waited.
     pub(crate) fn can_take_proposal(&self) -> bool {
         let is_ready = |propc: &Propc| propc.nil.is_none() && !propc.waiting.is_empty();
@@ -174,7 +200,8 @@ impl Host {
         &mut self,
         events: &mut Vec<Event>,
     ) -> Option<(RequestId, Response)> {
-        let (proposal, sender) = self.process.as_mut()?.propc.waiting.pop_front()?;
+        let propc = &mut self.process.as_mut()?.propc;
+        let (proposal, sender) = (propc.len() > 0).then(|| propc.remove(0))?;
         let (node, entry) = (self.id, proposal.entry.clone());
         events.push(Event::Node(NodeEvent::ProposalUnblocked { node, proposal }));
         match sender {
@@ -202,12 +229,12 @@ impl Host {
         let Some(process) = self.process.as_mut().filter(|_| is_server) else {
             return;
         };
-        let waiting = &mut process.propc.waiting;
-        let position = waiting.iter().position(|(proposal, _)| {
+        let propc = &mut process.propc;
+        let position = propc.waiting.iter().position(|(proposal, _)| {
             proposal.is_own_write && RequestId::of_write(&proposal.entry) == Some(id)
         });
         if let Some(position) = position {
-            let (node, (proposal, _)) = (self.id, waiting.remove(position));
+            let (node, (proposal, _)) = (self.id, propc.remove(position));
             events.push(Event::Node(NodeEvent::ProposalCancelled { node, proposal }));
         }
     }
