@@ -1,6 +1,6 @@
 //! The facts of a run that its later states no longer show: who voted, who had acknowledged an
-//! entry when it was committed, which appends were rejected, which entries were removed, and why a
-//! `Progress` is in its state.
+//! entry when it was committed, why a leader stepped down, which appends were rejected, which
+//! entries were removed, and why a `Progress` is in its state.
 //!
 //! Each node has a list of facts for each [`Topic`]. A reader finds the latest election or repair
 //! at the end of such a list, so its cost does not grow with the run.
@@ -22,6 +22,7 @@ use litemap::LiteMap;
 use raft_core::{ConfState, EntryId, Index, NodeId, ProbeStrategy, Term};
 use std::sync::Arc;
 
+pub use elections::RoleEnd;
 pub use progress::{Transition, TransitionCause};
 pub use scopes::{LogsAtProbe, Mismatch, RepairScope};
 
@@ -30,6 +31,10 @@ pub use scopes::{LogsAtProbe, Mismatch, RepairScope};
 pub enum Topic {
     /// The campaigns of this candidate.
     Election(NodeId),
+    /// The campaigns of all nodes that have ended without a win.
+    FailedCampaign,
+    /// Each node that has become a leader, or has stopped being one.
+    Leadership,
     /// The expiries of this node's election timer.
     Timer(NodeId),
     /// The commits of this node as a leader.
@@ -88,6 +93,10 @@ pub enum Fact {
     /// The latest campaign has ended.
     ElectionEnded {
         is_won: bool,
+    },
+    RoleEnded {
+        node: NodeId,
+        end: RoleEnd,
     },
     /// A quorum of `config` has confirmed the latest read.
     ReadConfirmed {
@@ -191,6 +200,8 @@ pub struct Removal {
     pub reason: TruncateReason,
     /// Whether a part of the first entry's record has reached the disk.
     pub is_torn: bool,
+    /// Whether the node has rejected an append of its present leader before.
+    pub follows_rejection: bool,
 }
 
 /// A fact, and the position of the step in which it happened.
@@ -215,6 +226,14 @@ impl Journal {
             let count = partition_point(notes, |note| note.position <= position);
             (0..count).rev().map(|at| &notes[at])
         })
+    }
+
+    /// Returns the facts on a topic that the step at `position` has added, in order.
+    pub fn of_step(&self, topic: Topic, position: usize) -> Vec<&Fact> {
+        let notes = self.until(topic, position).take_while(|note| note.position == position);
+        let mut facts = Vec::from_iter(notes.map(|note| &note.fact));
+        facts.reverse();
+        facts
     }
 
     /// Returns the position of the latest note on a topic, up to and including `position`.
@@ -246,6 +265,7 @@ impl Journal {
         let mut recorder = Recorder { journal: self, position, lab, cause: Cause::Other };
         for (at, event) in events.iter().enumerate() {
             recorder.follow_cause(event);
+            recorder.record_role_end(event, &events[..at]);
             recorder.record_election(event);
             recorder.record_leadership(event);
             recorder.record_progress(event);

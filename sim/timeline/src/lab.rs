@@ -131,7 +131,7 @@ impl Lab {
     }
 
     /// Returns one of the [`node_summaries`](Self::node_summaries).
-    pub(crate) fn node_summary(&self, node: NodeId) -> Option<NodeView> {
+    pub fn node_summary(&self, node: NodeId) -> Option<NodeView> {
         self.node_summaries().into_iter().find(|it| it.id == node)
     }
 

@@ -1,8 +1,25 @@
-//! Records campaigns, their votes, and the timers that have started them.
+//! Records campaigns, their votes, the timers that have started them, and how each role has ended.
 use super::{Cause, Fact, Recorder, Timer, Topic};
 use cluster::event::{Event, MachineEvent, NetworkEvent, NodeEvent};
+use cluster::facts::StepDown;
 use cluster::view::{MessageView, NodeView};
-use raft_core::{MessageType, NodeId, RaftEvent, StateType, Term};
+use raft_core::{MessageType, NONE, NodeId, RaftEvent, StateType, Term};
+
+/// How a node's time as a pre-candidate, a candidate or a leader has ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RoleEnd {
+    Elected {
+        term: Term,
+    },
+    ElectionFailed,
+    PreVoteFailed,
+    /// The pre-candidate has heard from this leader.
+    PreVoteEnded {
+        leader: NodeId,
+    },
+    SteppedDown(Option<StepDown>),
+    LeaderCrashed,
+}
 
 impl Timer {
     /// Returns a node's election timer, or `None` if no expiry would start an election.
@@ -20,6 +37,52 @@ impl Timer {
 }
 
 impl Recorder<'_> {
+    /// Call this before [`record_election`](Self::record_election). `earlier` has the events of the
+    /// step that precede `event`.
+    pub(super) fn record_role_end(&mut self, event: &Event, earlier: &[Event]) {
+        let Some((node, end)) = self.role_end(event, earlier) else {
+            return;
+        };
+        let topic = match end {
+            RoleEnd::ElectionFailed | RoleEnd::PreVoteFailed | RoleEnd::PreVoteEnded { .. } => {
+                Topic::FailedCampaign
+            }
+            _ => Topic::Leadership,
+        };
+        self.add(topic, Fact::RoleEnded { node, end });
+    }
+
+    fn role_end(&self, event: &Event, earlier: &[Event]) -> Option<(NodeId, RoleEnd)> {
+        use StateType::{Candidate, Follower, Leader, PreCandidate};
+        match *event {
+            Event::Node(NodeEvent::Raft { node, event: RaftEvent::BecamePreCandidate { .. } }) => {
+                let is_repeated =
+                    self.is_campaigning(node) && matches!(self.campaign(node), Some((_, true)));
+                is_repeated.then_some((node, RoleEnd::PreVoteFailed))
+            }
+            Event::Machine(MachineEvent::Crashed { node, was, .. }) => {
+                (was.role == Leader).then_some((node, RoleEnd::LeaderCrashed))
+            }
+            Event::Node(NodeEvent::RoleChanged { node, term, from, to }) => {
+                let end = match (from, to) {
+                    (_, Leader) => RoleEnd::Elected { term },
+                    (Leader, _) => {
+                        let start = earlier.iter().rposition(Event::starts_call).unwrap_or(0);
+                        RoleEnd::SteppedDown(StepDown::of(&earlier[start..], node, term))
+                    }
+                    (Follower, _) | (PreCandidate, Candidate) => return None,
+                    (PreCandidate, _) => match self.lab.node_summary(node)?.lead {
+                        NONE => RoleEnd::PreVoteFailed,
+                        leader => RoleEnd::PreVoteEnded { leader },
+                    },
+                    (Candidate, _) => RoleEnd::ElectionFailed,
+                };
+                Some((node, end))
+            }
+            _ => None,
+        }
+    }
+
     pub(super) fn record_election(&mut self, event: &Event) {
         match *event {
             Event::Node(NodeEvent::Ticked { node }) => self.record_due_timer(node),

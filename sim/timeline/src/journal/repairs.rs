@@ -212,6 +212,7 @@ impl Recorder<'_> {
             last: last.index,
             reason,
             is_torn: torn == Some(EntryId { index: first.index, term: first.term }),
+            follows_rejection: self.latest_rejection(node).is_some(),
         };
         self.add(Topic::Removal(node), Fact::Removed(Arc::new(removal)));
     }
