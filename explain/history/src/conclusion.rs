@@ -34,7 +34,7 @@ pub struct Conclusion {
 
 impl View<'_> {
     /// Sums up the steps from `since` to the one that is shown. Returns `None` if the state of the
-    /// cluster says more, as it does after a first election or under a leader that is not a member.
+    /// cluster says more, as it does after a first election or a leader's own removal.
     pub fn conclusion(&self, since: usize) -> Option<Conclusion> {
         let (step, locale) = (&self.speaker.step, self.speaker.locale);
         step.lab.cluster()?;
@@ -50,11 +50,14 @@ impl View<'_> {
         writer.tell_revoked();
         writer.tell_stale_read();
         writer.recall_alarms();
-        let leader = step.working_leader();
-        if writer.sentences.is_empty() && leader.is_some_and(|it| !status::is_member(it.id, it)) {
-            return None;
-        }
         writer.tell_uncommitted();
+        let leader = step.working_leader();
+        if let Some(node) = leader.filter(|it| !status::is_member(it.id, it)).map(|it| it.id) {
+            if writer.sentences.is_empty() {
+                return None;
+            }
+            writer.say(Rank::Older, keys::TOLD_LEADER_REMOVED, typed_args![node], Vec::new());
+        }
         writer.tell_surprises();
         writer.tell_failed_requests();
         if !writer.tell_stale_leaders() {

@@ -85,8 +85,18 @@ impl<'a> Copies<'a> {
         }
         let is_in_transit = find_in(Cluster::synced_entry).is_some()
             || write.request.is_some_and(|it| self.cluster.is_request_queued(it))
+            || self.is_newest_proposal(id)
             || self.in_transit_for(write).get(&id) == Some(&true);
         is_in_transit.then_some(Whereabouts::Transit)
+    }
+
+    /// Returns whether the last message that a node has queued forwards a write. A node can forward
+    /// thousands in as many steps, and this saves each of them a search among the others.
+    fn is_newest_proposal(&self, id: OperationId) -> bool {
+        let nodes = 1..=self.cluster.node_count();
+        let newest = nodes.filter_map(|node| self.cluster.outgoing(node).last());
+        let proposals = newest.filter(|it| it.msg_type == MessageType::MsgProp);
+        proposals.flat_map(|it| it.entries.iter()).any(|it| self.owners.of(it) == Some(id))
     }
 
     /// Returns whether any copy of a write is left, even one that cannot be committed.

@@ -9,7 +9,6 @@ mod losses;
 
 use super::History;
 use super::copies::Owners;
-use super::drops::DropCause;
 use super::happening::Happening;
 use super::operation::{
     Content, Fate, Loss, Milestone, Operation, OperationId, Verdict, Whereabouts,
@@ -20,6 +19,7 @@ use cluster::event::{ClientEvent, Event, LogEvent, NodeEvent};
 use cluster::input::{Input, NodeInput, Request};
 use imbl::{OrdMap, OrdSet};
 use raft_core::{EntryId, Index, NodeId, StateType, Term};
+use status::DropCause;
 
 /// What the verdicts on later steps depend on.
 #[derive(Clone, Default)]
@@ -164,7 +164,7 @@ impl Judge<'_> {
     /// An attempt leaves no copy if its node is down or drops it.
     fn suspect_attempt(&mut self, id: OperationId, node: NodeId) {
         let loss = match self.cluster.raft(node) {
-            Some(_) => Loss::Dropped(node, DropCause::of(self.step, node)),
+            Some(_) => Loss::Dropped(node, DropCause::of(self.step.lab, self.step.events, node)),
             None => Loss::NodeDown(node),
         };
         self.suspects.push((id, Some(loss)));

@@ -1,9 +1,7 @@
 //! The actions and outcomes that the history lists.
 
 use super::History;
-use super::elections::StepDown;
 use super::operation::{Effect, Fate, OperationId};
-use super::periods::SlowPart;
 use super::repairs::{CatchUp, Discard};
 use super::replay::Step;
 use super::transfers::TransferEnd;
@@ -15,11 +13,13 @@ use cluster::kv::Reply;
 use cluster::view::Stale;
 use i18n::keys::{self, Key};
 use narration::format::Depth;
-use raft_core::{ConfState, EntryId, Index, MessageType, NONE, NodeId, Term};
+use raft_core::{ConfState, EntryId, Index, MessageType, NONE, NodeId};
 use sentences::claims::ClaimChecker;
 use sentences::step_context::StepContext;
 use sentences::typed_args;
+use status::slowness::SlowPart;
 use std::sync::Arc;
+use timeline::journal::RoleEnd;
 
 #[derive(Clone)]
 pub(super) struct Note {
@@ -42,7 +42,7 @@ pub(super) enum Happening {
     Crash(NodeId, Option<(Index, Index)>),
     Partition(Vec<Vec<NodeId>>),
     Heal,
-    /// The first link of an isolated node is restored, as the event describes.
+    /// The last link of an isolated node is restored, as the event describes.
     Reconnect(NodeId, Arc<Event>),
     /// The rate and the node of the steady writes, or `None` if they stop.
     Load(Option<(u64, NodeId)>),
@@ -54,11 +54,11 @@ pub(super) enum Happening {
         leader: NodeId,
         parts: Vec<SlowPart>,
     },
-    /// A follower gets one snapshot after another. The previous one `has_arrived`, or is lost.
+    /// A follower gets one snapshot after another.
     SnapshotAgain {
         leader: NodeId,
         node: NodeId,
-        /// The sentence that says why. There is none if only the acknowledgement is late.
+        /// The sentence that says what has become of the previous one, if the leader knows.
         reason: Option<Key>,
     },
     MessageDrop,
@@ -69,17 +69,7 @@ pub(super) enum Happening {
     },
     /// Any other action, with the event that describes it.
     Action(Arc<Event>),
-    Elected {
-        node: NodeId,
-        term: Term,
-    },
-    SteppedDown(NodeId, Option<StepDown>),
-    ElectionFailed(NodeId),
-    PreVoteFailed(NodeId),
-    PreVoteEnded {
-        node: NodeId,
-        leader: NodeId,
-    },
+    RoleEnded(NodeId, RoleEnd),
     /// The attempt on the node `previous` has ended for this reason.
     Retry {
         id: OperationId,
@@ -176,24 +166,20 @@ impl Happening {
             }
             Input::Network(NetworkInput::Heal) => Happening::Heal,
             Input::Network(NetworkInput::Uncut { from, to }) => {
-                let isolated =
-                    [to, from].into_iter().find(|it| was_isolated(step, *it, (from, to)));
-                isolated.map_or_else(described, |it| Happening::Reconnect(it, event.clone().into()))
+                let node = step.lab.cluster().and_then(|it| it.reconnected_by(from, to));
+                node.map_or_else(described, |it| Happening::Reconnect(it, event.clone().into()))
             }
             Input::Message(_, MessageInput::Drop) => Happening::MessageDrop,
             _ => described(),
         })
     }
 
-    /// Returns the outcome that an event is by itself.
+    /// Returns a violation, an installed snapshot, or a crash or a start that no action has caused.
     pub(super) fn of_event(step: &Step, event: &Event) -> Option<Self> {
         let described = || Happening::Outcome(Arc::new(event.clone()));
         Some(match *event {
             Event::Lab(LabEvent::Violated { ref violation }) => {
                 Happening::Violation(violation.invariant)
-            }
-            Event::Log(LogEvent::ConfChanged { ref config, .. }) => {
-                Happening::Members(Arc::new(config.clone()))
             }
             Event::Log(LogEvent::SnapshotInstalled { .. })
             | Event::Machine(MachineEvent::Panicked { .. }) => described(),
@@ -228,8 +214,8 @@ impl Happening {
     /// Returns whether a `later` happening can share a row that starts with this one.
     pub(super) fn is_like(&self, later: &Self) -> bool {
         use Happening::{
-            CaughtUp, Discard, ElectionFailed, MessageDrop, OnNode, PreVoteEnded, PreVoteFailed,
-            Retry, Sent, Skipped, Verdict, Violation,
+            CaughtUp, Discard, MessageDrop, OnNode, Retry, RoleEnded, Sent, Skipped, Verdict,
+            Violation,
         };
         match (self, later) {
             (Sent { node, is_write: true, .. }, Sent { node: other, is_write: true, .. }) => {
@@ -248,13 +234,12 @@ impl Happening {
             (OnNode(text, _), OnNode(other, _)) => text == other,
             (MessageDrop, MessageDrop)
             | (Happening::Crash(..), Happening::Crash(..))
-            | (ElectionFailed(_), ElectionFailed(_))
-            | (PreVoteFailed(_), PreVoteFailed(_))
             | (Skipped(_), Skipped(_)) => true,
             (Happening::Action(_) | Happening::Reconnect(..), _) => {
                 self.cuts_link().is_some() && self.cuts_link() == later.cuts_link()
             }
-            (PreVoteEnded { leader, .. }, PreVoteEnded { leader: other, .. }) => leader == other,
+            (RoleEnded(_, RoleEnd::Elected { .. } | RoleEnd::SteppedDown(_)), _) => false,
+            (RoleEnded(_, end), RoleEnded(_, other)) => end == other,
             (Verdict { fate, overturns, .. }, Verdict { fate: next, overturns: other, .. }) => {
                 fate.is_like(next) && overturns == other
             }
@@ -267,9 +252,11 @@ impl Happening {
                 Happening::SnapshotAgain { node: other, reason: same, .. },
             ) => (node, reason) == (other, same),
             (Discard(_, discard), Discard(_, other)) => discard == other,
-            (Happening::KeepsUp(repair), Happening::KeepsUp(other)) => repair.gap == other.gap,
+            (Happening::KeepsUp(repair), Happening::KeepsUp(other)) => {
+                repair.reason() == other.reason()
+            }
             (CaughtUp(repair), CaughtUp(other)) => {
-                (repair.rejections, repair.gap) == (other.rejections, other.gap)
+                (repair.rejections, repair.reason()) == (other.rejections, other.reason())
             }
             _ => false,
         }
@@ -281,7 +268,9 @@ impl Happening {
         let (sentence, leader) = match *self {
             Happening::CaughtUp(_) => (keys::ROW_CATCHES_UP, NONE),
             Happening::KeepsUp(_) => (keys::ROW_KEEPS_UP, NONE),
-            Happening::PreVoteEnded { leader, .. } => (keys::ROW_PRE_VOTE_ENDS, leader),
+            Happening::RoleEnded(_, RoleEnd::PreVoteEnded { leader }) => {
+                (keys::ROW_PRE_VOTE_ENDS, leader)
+            }
             Happening::FallsBehind { leader, .. } => (keys::ROW_FALLS_BEHIND, leader),
             _ => return true,
         };
@@ -294,11 +283,7 @@ impl Happening {
         match *self {
             Happening::OnNode(_, node)
             | Happening::Crash(node, _)
-            | Happening::Elected { node, .. }
-            | Happening::SteppedDown(node, _)
-            | Happening::ElectionFailed(node)
-            | Happening::PreVoteFailed(node)
-            | Happening::PreVoteEnded { node, .. }
+            | Happening::RoleEnded(node, _)
             | Happening::FallsBehind { node, .. }
             | Happening::Unsynced(node, _)
             | Happening::Discard(node, _) => Some(node),
@@ -364,10 +349,13 @@ impl Happening {
         self.is_fault_or_repair() || matches!(self, Happening::Sent { .. })
     }
 
-    /// Returns whether it is the start or the end of a steady write, which has no row of its own.
+    /// Returns whether it has no row of its own, like the start or the end of a steady write. The
+    /// crash of a leader has the row of any crash.
     pub(super) fn is_routine(&self, history: &History) -> bool {
-        let request = self.operation().and_then(|id| history.operation(id).request);
-        request.is_some_and(|it| it.is_steady_write())
+        if matches!(self, Happening::RoleEnded(_, RoleEnd::LeaderCrashed)) {
+            return true;
+        }
+        self.operation().is_some_and(|id| history.operation(id).is_steady_write())
             && matches!(
                 self,
                 Happening::Sent { .. }
@@ -390,15 +378,6 @@ impl Happening {
     pub(super) fn is_alarming(&self) -> bool {
         matches!(self, Happening::Violation(_) | Happening::Verdict { fate: Fate::Revoked(_), .. })
     }
-}
-
-/// Returns whether all links of `node` were cut before the step has restored one.
-fn was_isolated(step: &Step, node: NodeId, restored: (NodeId, NodeId)) -> bool {
-    let cuts = step.lab.cuts();
-    let links = step.lab.links().into_iter().map(|it| (it.from, it.to));
-    links
-        .filter(|(from, to)| [*from, *to].contains(&node))
-        .all(|it| it == restored || cuts.contains(&it))
 }
 
 /// Only the etcd view shows the commit index of a node that is down.

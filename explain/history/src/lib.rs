@@ -1,15 +1,14 @@
 //! The history of a run: its actions, their outcomes, and the fate of every write.
 //!
 //! A [`HistoryReader`] records what has happened in each step, without any words. A [`View`] words
-//! that record at the step that is shown.
+//! that record at the step that is shown. Its reasons come from the events, the timeline's journal
+//! and `status`.
 #![allow(missing_docs, reason = "a name that explains itself needs no comment")]
 #![forbid(unsafe_code)]
 
 mod conclusion;
 mod copies;
-mod drops;
 mod effects;
-mod elections;
 mod fates;
 mod happening;
 pub mod measurements;
@@ -33,7 +32,7 @@ pub use view::View;
 use happening::{Happening, Note};
 use imbl::Vector;
 use measurements::Measurements;
-use periods::Outage;
+use periods::Cause;
 use replay::Step;
 use std::cmp::Ordering;
 use std::sync::Arc;
@@ -60,8 +59,8 @@ pub struct History {
     alarms: Vector<usize>,
     /// The first violation of each invariant. Only that one has a row.
     violations: Vec<Arc<Violation>>,
-    /// The outage of the steady writes after each step that can have changed it.
-    outages: Versions<Option<Outage>>,
+    /// Why no leader can commit the steady writes, after each step that can have changed that.
+    outages: Versions<Option<Cause>>,
     pub measurements: Measurements,
 }
 
@@ -79,7 +78,7 @@ impl History {
         self.counts.at(position).copied().unwrap_or_default()
     }
 
-    fn outage_at(&self, position: usize) -> Option<&Outage> {
+    fn outage_at(&self, position: usize) -> Option<&Cause> {
         self.outages.at(position)?.as_ref()
     }
 

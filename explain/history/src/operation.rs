@@ -1,10 +1,10 @@
 //! A write, a read or a membership change, and what can become of it.
 
-use super::drops::DropCause;
 use cluster::input::RequestId;
 use i18n::{Locale, args, keys};
 use raft_core::{ConfChangeV2, EntryId, Index, NodeId, Term};
 use sentences::arg::{Arg, shorten};
+use status::DropCause;
 use std::sync::Arc;
 
 /// The place of an operation among those of its run.
@@ -72,6 +72,10 @@ impl Operation {
 
     pub fn is_read(&self) -> bool {
         matches!(self.content, Content::Read(_))
+    }
+
+    pub(super) fn is_steady_write(&self) -> bool {
+        self.request.is_some_and(|it| it.is_steady_write())
     }
 
     /// Returns the node of each attempt up to `position`.
@@ -185,7 +189,12 @@ pub enum Loss {
     Crash(NodeId),
     DiskLost(NodeId),
     MessageLost,
-    Dropped(NodeId, DropCause),
+    /// A node has forwarded it in a message that was lost.
+    ForwardingLost {
+        from: NodeId,
+        to: NodeId,
+    },
+    Dropped(NodeId, Option<DropCause>),
     /// The node has received the entry, but has not appended it.
     NotAccepted(NodeId),
     Overwritten,

@@ -1,31 +1,25 @@
 //! The bad periods of a run: the stretches in which steady writes fail or are slow.
 //!
-//! The cause of a period is what its writes have waited for, which [`PeriodFinder`] samples while
-//! they are open, and why they have needed that. It names no fault that could be left out.
+//! The cause of a period is a condition that has held while its writes were open. [`PeriodFinder`]
+//! samples those from `status`. It names no fault that could be left out.
 
-mod faults;
 mod finder;
 mod laggards;
 mod moment;
 mod outages;
-mod slowness;
 mod words;
 
 pub use words::PeriodText;
 
 pub(super) use finder::PeriodFinder;
-pub(super) use outages::Outage;
-pub(super) use slowness::{SlowPart, Slowness};
+pub(super) use words::waits_for;
 
 use crate::Period;
 use crate::versions::Versions;
-use faults::Fault;
-use outages::Election;
 use raft_core::NodeId;
-
-/// A write is slow if it takes longer than this. With the default settings, even a forwarded write
-/// takes half as long.
-pub(crate) const SLOW_MS: u64 = 500;
+use status::faults::Blockage;
+use status::slowness::{SLOW_MS, SlowPart, Slowness};
+use timeline::journal::RoleEnd;
 
 /// Stretches with the same cause are one period, unless they are further apart than this.
 const MAX_GAP_MS: u64 = 1_000;
@@ -48,8 +42,7 @@ pub struct BadPeriod {
     /// The longest time to a successful response.
     pub slowest_ms: u64,
     pub(super) cause: Cause,
-    /// The election that ends the outage in its cause.
-    election: Election,
+    leaderless: Leaderless,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -58,34 +51,28 @@ pub(super) enum Cause {
     Client(NodeId, Trouble),
     /// The leadership transfer to this node.
     Transfer(NodeId),
-    /// There was no leader when the steady writes started.
-    NoLeader,
-    /// This leader has crashed.
-    Crash(NodeId),
-    /// This leader is no longer a member.
-    Removed(NodeId),
-    SteppedDown(NodeId),
-    /// The leader cannot commit, but another node could.
-    Blocked {
-        leader: NodeId,
-        faults: Vec<Fault>,
-    },
-    NoQuorum {
-        has_leader: bool,
-        faults: Vec<Fault>,
-    },
-    /// The `rival` has started an election. Any `faults` have kept the heartbeats from it.
-    Timeout {
-        leader: NodeId,
-        rival: NodeId,
-        faults: Vec<Fault>,
-    },
-    /// The `rival` has a later term, and can reach the leader again.
-    Return {
-        leader: NodeId,
-        rival: NodeId,
-    },
+    /// The time of its start tells two blockages apart that are otherwise the same.
+    Blocked(Blockage, u64),
+    /// There is no leader, since the last one has left if there was one.
+    NoLeader(Option<Departure>),
     Unclear,
+}
+
+/// The step in which a leader has crashed or stepped down.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Departure {
+    position: usize,
+    leader: NodeId,
+    end: RoleEnd,
+}
+
+/// What else has happened to some writes while there was no leader.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+struct Leaderless {
+    /// Whether a candidate has timed out with its votes in flight.
+    has_late_votes: bool,
+    /// The node to which one of them was forwarded in a message that was lost.
+    forwarded_to: Option<NodeId>,
 }
 
 /// What is wrong with the client's own node.
@@ -95,20 +82,9 @@ pub(super) enum Trouble {
     Paused,
     CutOff,
     Removed,
+    StaleLeader,
     Leaderless,
     NotForwarding,
-}
-
-impl Cause {
-    fn faults(&self) -> &[Fault] {
-        match self {
-            Cause::Slow(Slowness { faults, .. })
-            | Cause::Blocked { faults, .. }
-            | Cause::NoQuorum { faults, .. }
-            | Cause::Timeout { faults, .. } => faults,
-            _ => &[],
-        }
-    }
 }
 
 impl BadPeriod {
@@ -121,6 +97,10 @@ impl BadPeriod {
             }
             cause => *cause != Cause::Unclear,
         }
+    }
+
+    pub(super) fn has_late_votes(&self) -> bool {
+        self.leaderless.has_late_votes
     }
 }
 

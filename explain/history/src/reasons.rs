@@ -1,18 +1,20 @@
-//! Says why writes have their fate. A reason is worded from the step that is shown, because a write
-//! can still spread after its verdict.
+//! Words the recorded reasons. That for a fate is worded from the step that is shown, because a
+//! write can still spread after its verdict.
 
 use super::View;
 use super::operation::{
     Effect, Fate, Loss, Milestone, Operation, OperationId, Revocation, Whereabouts,
 };
-use super::repairs::Discard;
+use super::repairs::{CatchUp, Discard};
 use cluster::kv::WINDOW;
 use cluster::view::RequestOutcome;
-use i18n::keys;
+use i18n::keys::{self, Key};
 use i18n::rich_text::RichText;
-use raft_core::{EntryId, Index, NodeId};
+use raft_core::{ConfChangeRefusal, EntryId, Index, NodeId};
 use sentences::arg::Arg;
+use sentences::speaker::Speaker;
 use sentences::typed_args;
+use status::{DropCause, StepDown};
 use std::collections::BTreeSet;
 
 impl View<'_> {
@@ -76,10 +78,13 @@ impl View<'_> {
         let (key, node) = match loss {
             Loss::Crash(node) => (keys::FATE_CRASH, node),
             Loss::DiskLost(node) => (keys::FATE_DISK_LOST, node),
-            Loss::Dropped(node, cause) => (cause.sentence(), node),
+            Loss::Dropped(node, cause) => (drop_sentence(cause), node),
             Loss::NotAccepted(node) => (keys::FATE_NOT_ACCEPTED, node),
             Loss::NodeDown(node) => (keys::FATE_NODE_DOWN, node),
             Loss::Cancelled(node) => (keys::FATE_CANCELLED, node),
+            Loss::ForwardingLost { from, to } => {
+                return self.speaker.say(keys::FATE_FORWARDING_LOST, typed_args![count, from, to]);
+            }
             Loss::MessageLost => (keys::FATE_MESSAGE_LOST, 0),
             Loss::Overwritten | Loss::Superseded { .. } => (keys::FATE_OVERWRITTEN, 0),
         };
@@ -178,5 +183,38 @@ impl View<'_> {
     fn holders(&self, entry: EntryId) -> Vec<NodeId> {
         let step = &self.speaker.step;
         step.node_ids_where(&|node| step.term_at(node.id, entry.index) == Some(entry.term))
+    }
+}
+
+fn drop_sentence(cause: Option<DropCause>) -> Key {
+    use ConfChangeRefusal::{MustLeaveJointFirst, NotInJoint};
+    match cause {
+        Some(DropCause::Leaderless) => keys::FATE_DROPPED_LEADERLESS,
+        Some(DropCause::Transfer(_)) => keys::FATE_DROPPED_TRANSFER,
+        Some(DropCause::Quota) => keys::FATE_DROPPED_QUOTA,
+        Some(DropCause::NotForwarding) => keys::FATE_DROPPED_NOT_FORWARDING,
+        Some(DropCause::Removed) => keys::FATE_DROPPED_REMOVED,
+        Some(DropCause::ChangeIgnored(MustLeaveJointFirst)) => keys::FATE_STILL_JOINT,
+        Some(DropCause::ChangeIgnored(NotInJoint)) => keys::FATE_NOT_JOINT,
+        Some(DropCause::ChangeIgnored(_)) => keys::FATE_CHANGE_PENDING,
+        None => keys::FATE_DROPPED,
+    }
+}
+
+/// Says why the follower of a repair has first rejected an append.
+pub(super) fn why_rejected(speaker: &Speaker, repair: &CatchUp) -> Option<RichText> {
+    let rejection = repair.rejection.as_deref()?;
+    let (own, theirs) = rejection.terms.unwrap_or_default();
+    let args = typed_args![node = repair.follower, index = rejection.index, own, theirs];
+    speaker.say(repair.reason()?, args)
+}
+
+pub(super) fn why_stepped_down(speaker: &Speaker, cause: Option<StepDown>) -> Option<RichText> {
+    match cause? {
+        StepDown::NoQuorum => speaker.say(keys::CAUSE_CHECK_QUORUM, &[]),
+        StepDown::LaterTerm { from, term } => {
+            speaker.say(keys::CAUSE_LATER_TERM, typed_args![node = from, term])
+        }
+        StepDown::NotVoter => speaker.say(keys::CAUSE_NOT_VOTER, &[]),
     }
 }

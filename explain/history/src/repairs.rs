@@ -6,11 +6,12 @@ use super::happening::Happening;
 use super::operation::{Fate, OperationId};
 use super::replay::Step;
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent, TruncateReason};
-use cluster::input::MessageId;
-use cluster::view::{EntryView, HostStage, MessageView};
-use litemap::LiteMap;
-use raft_core::{EntryId, Index, MessageType, NodeId, StateType, Term};
+use cluster::view::{EntryView, HostStage};
+use i18n::keys::Key;
+use raft_core::{EntryId, Index, NodeId, StateType};
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use timeline::journal::{Fact, Rejection, Topic};
 
 /// Entries that a follower has discarded at once.
 #[derive(Clone, PartialEq)]
@@ -33,44 +34,27 @@ pub(super) struct CatchUp {
     pub follower: NodeId,
     /// The number of appends that it has rejected. The leader might have ignored some as stale.
     pub rejections: usize,
-    /// Why it has rejected the first of them, if the leader was not new.
-    pub gap: Option<Gap>,
+    /// The first of them that the journal has.
+    pub rejection: Option<Arc<Rejection>>,
     /// The position at which the leader has first moved `Next` back.
     pub backoff: Option<usize>,
-    /// The leader, if it has sent the first rejected append because of a heartbeat response.
-    pub prompted_leader: Option<NodeId>,
     /// The writes that the follower has lost in its last crash.
     pub unsynced: Vec<OperationId>,
     /// Its latest discard.
     pub discard: Option<Discard>,
-    prompt: Prompt,
 }
 
-/// Why a follower lacks the entries before an append.
-#[derive(Clone, Copy, PartialEq)]
-pub(super) enum Gap {
-    /// The append has overtaken an earlier one.
-    Overtaken,
-    Lost,
-}
-
-/// How far the latest append is that a heartbeat response has caused.
-#[derive(Clone, Copy, Default, PartialEq)]
-enum Prompt {
-    #[default]
-    None,
-    Queued,
-    Sent(MessageId),
+impl CatchUp {
+    /// Returns the sentence that says why the follower has first rejected an append.
+    pub(super) fn reason(&self) -> Option<Key> {
+        self.rejection.as_deref().map(sentences::rejection_key)
+    }
 }
 
 /// The repairs in progress.
 #[derive(Clone, Default)]
 pub(super) struct Repairs {
     open: BTreeMap<NodeId, CatchUp>,
-    /// The term and the last index of the latest append that has not reached each node.
-    lost: LiteMap<NodeId, (Term, Index)>,
-    /// The latest term in which an append to each running node has overtaken another.
-    overtaken: LiteMap<NodeId, Term>,
 }
 
 impl Repairs {
@@ -86,79 +70,28 @@ impl Repairs {
                 let removal = Removal { node, entries: removed, reason };
                 happenings.extend(self.remove_entries(&removal, fates, history));
             }
-            self.follow_messages(step, event);
+            if let Event::Log(LogEvent::AppRejected { follower, .. }) = *event {
+                self.of(follower).rejections += 1;
+            }
             self.follow_faults(step, event);
         }
+        self.read_journal(step);
         self.end_repairs(step, happenings);
     }
 
-    fn follow_messages(&mut self, step: &Step, event: &Event) {
-        match *event {
-            Event::Log(LogEvent::Resumed { follower, .. }) => {
-                if let Some(repair) = self.open.get_mut(&follower) {
-                    repair.prompt = Prompt::Queued;
-                }
-            }
-            Event::Network(NetworkEvent::Sent { ref message }) => {
-                if let Some(repair) = self.open.get_mut(&message.to)
-                    && (message.kind, repair.prompt) == (MessageType::MsgApp, Prompt::Queued)
-                {
-                    repair.prompt = Prompt::Sent(message.id);
-                }
-            }
-            Event::Network(NetworkEvent::Lost { ref message, .. })
-                if message.kind == MessageType::MsgApp =>
-            {
-                if let Some((_, last)) = message.entries {
-                    self.lost.insert(message.to, (message.term, last));
-                }
-            }
-            Event::Log(LogEvent::AppRejected { follower, leader, hint, .. }) => {
-                let gap = match step.events.first() {
-                    Some(Event::Network(NetworkEvent::Delivered { message })) => {
-                        self.gap_before(step, message, hint)
+    fn read_journal(&mut self, step: &Step) {
+        for repair in self.open.values_mut() {
+            for fact in step.journal.of_step(Topic::Repair(repair.follower), step.position) {
+                match fact {
+                    Fact::Rejected(rejection) if repair.rejections > 0 => {
+                        repair.rejection.get_or_insert_with(|| rejection.clone());
                     }
-                    _ => None,
-                };
-                let repair = self.of(follower);
-                if repair.rejections == 0 {
-                    repair.gap = gap;
-                }
-                let is_prompted = matches!(step.events.first(),
-                    Some(Event::Network(NetworkEvent::Delivered { message }))
-                        if repair.prompt == Prompt::Sent(message.id));
-                if repair.rejections == 0 && is_prompted {
-                    repair.prompted_leader = Some(leader);
-                }
-                repair.rejections += 1;
-            }
-            Event::Log(LogEvent::RejectHandled { follower, next_before, next_after, .. }) => {
-                if let Some(repair) = self.open.get_mut(&follower)
-                    && next_after < next_before
-                {
-                    repair.backoff.get_or_insert(step.position);
+                    Fact::BackedOff(backoff) if backoff.next_after < backoff.next_before => {
+                        repair.backoff.get_or_insert(step.position);
+                    }
+                    _ => {}
                 }
             }
-            _ => {}
-        }
-    }
-
-    /// Finds what has become of the entries after `hint`, which a rejected `append` presumes.
-    fn gap_before(&mut self, step: &Step, append: &MessageView, hint: Index) -> Option<Gap> {
-        let is_overtaken = |it: &MessageView| {
-            (it.kind, it.from, it.to, it.term) == (append.kind, append.from, append.to, append.term)
-                && it.id < append.id
-                && it.entries.is_some_and(|(_, last)| last > hint)
-        };
-        if step.lab.messages().iter().any(is_overtaken) {
-            self.overtaken.insert(append.to, append.term);
-            return Some(Gap::Overtaken);
-        }
-        match self.lost.get(&append.to) {
-            Some(&(term, last)) if term == append.term && last > hint => Some(Gap::Lost),
-            // The rejection of an append that has overtaken another leaves a gap too.
-            _ if self.overtaken.get(&append.to) == Some(&append.term) => Some(Gap::Overtaken),
-            _ => None,
         }
     }
 
@@ -168,9 +101,6 @@ impl Repairs {
         // A member that starts with an empty WAL creates the entries of a bootstrap itself.
         let initial = step.lab.cluster().map_or(0, |it| it.last_bootstrap_index());
         match *event {
-            Event::Machine(MachineEvent::Crashed { node, .. }) => {
-                self.overtaken.remove(&node);
-            }
             Event::Machine(MachineEvent::Restarted { node, last, .. })
                 if last.max(initial) < committed =>
             {

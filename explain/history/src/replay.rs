@@ -2,7 +2,6 @@
 
 use super::History;
 use super::effects::Effects;
-use super::elections::Elections;
 use super::fates::Fates;
 use super::happening::Happening;
 use super::periods::PeriodFinder;
@@ -14,7 +13,8 @@ use narration::RunVersion;
 use narration::format::Depth;
 use raft_core::Index;
 use status::Status;
-use timeline::journal::Topic;
+use std::sync::Arc;
+use timeline::journal::{Fact, Journal, Topic};
 use timeline::lab::Lab;
 use timeline::{EventKinds, Inputs, Timeline};
 
@@ -79,6 +79,8 @@ pub(super) struct Step<'a> {
     pub is_quiet: bool,
     pub events: &'a [Event],
     pub lab: &'a Lab,
+    /// It also has the facts of later steps.
+    pub journal: &'a Journal,
     pub depth: Depth,
 }
 
@@ -117,8 +119,9 @@ impl Replay {
         }
         let events = &self.lab.apply(input);
         let is_quiet = !is_action && run.summary_at(position).kinds.contains(EventKinds::QUIET);
-        let lab = &self.lab;
-        self.recorder.record(&Step { position, input, is_action, is_quiet, events, lab, depth });
+        let (lab, journal) = (&self.lab, run.journal());
+        let step = Step { position, input, is_action, is_quiet, events, lab, journal, depth };
+        self.recorder.record(&step);
     }
 }
 
@@ -129,7 +132,6 @@ struct Recorder {
     fates: Fates,
     effects: Effects,
     repairs: Repairs,
-    elections: Elections,
     transfers: Transfers,
     periods: PeriodFinder,
     /// The index of the latest membership change that any node has applied.
@@ -150,7 +152,9 @@ impl Recorder {
                 &mut self.history,
                 &mut happenings,
             );
-            happenings.extend(step.events.iter().filter_map(|event| self.outcome(step, event)));
+            happenings.extend(step.events.iter().filter_map(|it| self.new_config(step, it)));
+            happenings.extend(role_ends(step));
+            happenings.extend(step.events.iter().filter_map(|it| self.outcome(step, it)));
             self.repairs.read(step, &self.fates, &self.history, &mut happenings);
         }
         self.transfers.read(step, &mut happenings);
@@ -168,18 +172,21 @@ impl Recorder {
         }
     }
 
-    fn outcome(&mut self, step: &Step, event: &Event) -> Option<Happening> {
+    /// Returns the configuration of a membership change that no other node has applied before.
+    fn new_config(&mut self, step: &Step, event: &Event) -> Option<Happening> {
+        let Event::Log(LogEvent::ConfChanged { index, config, .. }) = event else {
+            return None;
+        };
         let last_initial = step.lab.cluster().map_or(0, |it| it.last_bootstrap_index());
+        if *index <= self.last_change.max(last_initial) {
+            return None;
+        }
+        self.last_change = *index;
+        Some(Happening::Members(Arc::new(config.clone())))
+    }
+
+    fn outcome(&self, step: &Step, event: &Event) -> Option<Happening> {
         match event {
-            Event::Log(LogEvent::ConfChanged { index, .. })
-                if *index <= self.last_change.max(last_initial) =>
-            {
-                None
-            }
-            Event::Log(LogEvent::ConfChanged { index, .. }) => {
-                self.last_change = *index;
-                Happening::of_event(step, event)
-            }
             Event::Client(
                 ending @ (ClientEvent::RequestAnswered { request, .. }
                 | ClientEvent::RequestFailed { request, .. }
@@ -192,7 +199,7 @@ impl Recorder {
                     None
                 }
             }
-            _ => self.elections.read(step, event).or_else(|| Happening::of_event(step, event)),
+            _ => Happening::of_event(step, event),
         }
     }
 
@@ -204,4 +211,13 @@ impl Recorder {
             }
         }
     }
+}
+
+/// Iterates over the ends of campaigns and of leaderships that the journal has for a step.
+fn role_ends<'a>(step: &'a Step) -> impl Iterator<Item = Happening> + 'a {
+    let topics = [Topic::FailedCampaign, Topic::Leadership].into_iter();
+    topics.flat_map(|it| step.journal.of_step(it, step.position)).filter_map(|fact| match *fact {
+        Fact::RoleEnded { node, end } => Some(Happening::RoleEnded(node, end)),
+        _ => None,
+    })
 }

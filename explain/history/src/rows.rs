@@ -1,12 +1,11 @@
 //! The rows of the history. Neighbours of one kind share a row.
 
 use super::View;
-use super::drops::DropCause;
-use super::elections::StepDown;
 use super::happening::{Happening, Note, ReadEnd};
 use super::operation::{Effect, Fate, Loss, OperationId, Revocation};
-use super::periods::{PeriodText, SlowPart};
-use super::repairs::{Discard, Gap};
+use super::periods::{PeriodText, waits_for};
+use super::reasons::{why_rejected, why_stepped_down};
+use super::repairs::Discard;
 use super::transfers::TransferEnd;
 use cluster::event::{Event, RetryReason};
 use i18n::keys::{self, Key};
@@ -16,8 +15,11 @@ use raft_core::{NodeId, Term};
 use sentences::arg::Arg;
 use sentences::fact::Args;
 use sentences::typed_args;
+use status::DropCause;
+use status::slowness::SlowPart;
 use std::collections::BTreeSet;
 use std::ops::Range;
+use timeline::journal::RoleEnd;
 
 /// An action or an outcome, in words.
 #[derive(Clone, Debug, PartialEq)]
@@ -86,12 +88,6 @@ fn draft(kind: RowKind, sentence: Key, args: &Args) -> Draft {
     Draft { kind, sentence, args: args.to_vec() }
 }
 
-/// Returns whether the `members` restore only links of `node`, each in both directions.
-fn reconnects(members: &[&Note], node: NodeId) -> bool {
-    let links = Vec::from_iter(members.iter().filter_map(|it| Some(it.happening.link()?.0)));
-    links.iter().all(|&(from, to)| [from, to].contains(&node) && links.contains(&(to, from)))
-}
-
 impl View<'_> {
     /// Words some of the rows that start at or before the position `until`, without their later
     /// members. Each comes with its number.
@@ -115,13 +111,13 @@ impl View<'_> {
                 target,
                 kind,
                 text: harm,
-                reason: Some(cause),
+                reason: cause,
                 times: Some(times),
             });
         }
         let ids = Vec::from_iter(members.iter().filter_map(|it| it.happening.operation()));
         let Draft { kind, sentence, mut args } = self.draft(first, members);
-        let (count, nodes, values) = (members.len(), nodes_of(members), self.names(&ids));
+        let (count, nodes, values) = (members.len(), nodes_of(members), self.names_or_count(&ids));
         args.extend_from_slice(typed_args![count, nodes, values]);
         let text = rich_text::plain(&self.speaker.recall(sentence, &args));
         let is_past = position <= self.position;
@@ -160,12 +156,7 @@ impl View<'_> {
                 draft(Other, keys::ROW_SNAPSHOT_AGAIN, typed_args![leader, node])
             }
             Happening::KeepsUp(_) => keeps_up(members),
-            Happening::Reconnect(node, _) if reconnects(members, node) => {
-                draft(Action, keys::ROW_RECONNECT, typed_args![node])
-            }
-            Happening::Action(_) | Happening::Reconnect(..) if members.len() > 1 => {
-                links(happening)
-            }
+            Happening::Action(_) | Happening::Reconnect(..) if members.len() > 1 => links(members),
             Happening::MessageDrop => draft(Action, keys::ROW_DROP, &[]),
             Happening::Delivery { kind, from, to } => {
                 let (locale, depth) = (self.speaker.locale, self.speaker.step.depth);
@@ -176,15 +167,7 @@ impl View<'_> {
                 self.described(Action, event)
             }
             Happening::Outcome(ref event) => self.described(Other, event),
-            Happening::Elected { term, .. } => {
-                draft(RowKind::Leader(term), keys::ROW_ELECTED, typed_args![term])
-            }
-            Happening::SteppedDown(..) => draft(Other, keys::ROW_STEPS_DOWN, &[]),
-            Happening::ElectionFailed(_) => draft(Other, keys::ROW_ELECTIONS_FAIL, &[]),
-            Happening::PreVoteFailed(_) => draft(Other, keys::ROW_PRE_VOTES_FAIL, &[]),
-            Happening::PreVoteEnded { leader, .. } => {
-                draft(Other, keys::ROW_PRE_VOTE_ENDS, typed_args![leader])
-            }
+            Happening::RoleEnded(_, end) => role_end(end),
             Happening::Retry { node, .. } => draft(Other, keys::ROW_RETRY, typed_args![node]),
             Happening::Verdict { ref fate, overturns, .. } => verdict(fate, overturns),
             Happening::Skipped(_) => draft(Committed, keys::ROW_SKIPPED, &[]),
@@ -196,7 +179,7 @@ impl View<'_> {
             }
             Happening::Effect(_, ref it) => effect(it),
             Happening::Unsynced(_, ref ids) => {
-                draft(Other, keys::ROW_LOSES, typed_args![values = self.names(ids)])
+                draft(Other, keys::ROW_LOSES, typed_args![values = self.names_or_count(ids)])
             }
             Happening::Discard(_, ref discard) => {
                 draft(Other, keys::ROW_DISCARDS, typed_args![values = self.discarded(discard)])
@@ -209,8 +192,13 @@ impl View<'_> {
                 draft(Alarm, keys::ROW_VIOLATION, typed_args![text = without_full_stop(&sentence)])
             }
             Happening::Members(ref config) => {
+                let is_joint = !config.voters_outgoing.is_empty();
                 let config = Arg::Config(Box::new((**config).clone()));
-                draft(Other, keys::ROW_MEMBERS, typed_args![config])
+                draft(
+                    Other,
+                    if is_joint { keys::ROW_JOINT } else { keys::ROW_MEMBERS },
+                    typed_args![config],
+                )
             }
         }
     }
@@ -227,7 +215,7 @@ impl View<'_> {
             let (first, last) = discard.indexes;
             return Arg::Indexes(first, last);
         }
-        self.names(&discard.ids())
+        self.names_or_count(&discard.ids())
     }
 
     /// `ids` are the operations of the row's `members`.
@@ -247,15 +235,13 @@ impl View<'_> {
             Happening::Verdict { .. } => return self.reasons(ids),
             Happening::FallsBehind { ref parts, .. } => match parts[..] {
                 [] | [SlowPart::Repair(_)] => None,
-                _ => Some(SlowPart::sentence(speaker, parts, keys::CAUSE_REPLICATION_WAITS, 1)),
+                _ => Some(waits_for(speaker, parts, keys::CAUSE_REPLICATION_WAITS, 1)),
             },
             Happening::SnapshotAgain { leader, node, reason } => {
                 reason.and_then(|sentence| speaker.say(sentence, typed_args![leader, node]))
             }
-            Happening::TransferEnded(node, TransferEnd::TimedOut { is_target_down }) => {
-                let sentence =
-                    if is_target_down { keys::CAUSE_TARGET_DOWN } else { keys::CAUSE_TARGET_LATE };
-                speaker.say(sentence, typed_args![node])
+            Happening::TransferEnded(node, TransferEnd::TimedOut) => {
+                speaker.say(keys::CAUSE_TARGET_LATE, typed_args![node])
             }
             Happening::Retry { previous, reason, .. } => {
                 let sentence = match reason {
@@ -265,16 +251,11 @@ impl View<'_> {
                 };
                 speaker.say(sentence, typed_args![node = previous])
             }
-            Happening::CaughtUp(ref repair) | Happening::KeepsUp(ref repair) => match repair.gap {
-                Some(Gap::Overtaken) => speaker.say(keys::CAUSE_OVERTAKEN, &[]),
-                Some(Gap::Lost) => speaker.say(keys::CAUSE_APPEND_LOST, &[]),
-                None => None,
-            },
-            Happening::SteppedDown(_, Some(StepDown::LaterTerm(node, term))) => {
-                speaker.say(keys::CAUSE_LATER_TERM, typed_args![node, term])
+            Happening::CaughtUp(ref repair) | Happening::KeepsUp(ref repair) => {
+                why_rejected(speaker, repair)
             }
-            Happening::SteppedDown(_, Some(StepDown::CheckQuorum)) => {
-                speaker.say(keys::CAUSE_CHECK_QUORUM, &[])
+            Happening::RoleEnded(_, RoleEnd::SteppedDown(cause)) => {
+                why_stepped_down(speaker, cause)
             }
             Happening::Crash(..) => members.iter().find_map(|note| match note.happening {
                 Happening::Crash(node, Some((old_commit, commit))) => {
@@ -318,7 +299,7 @@ fn verdict(fate: &Fate, overturns: bool) -> Draft {
             draft(Committed, keys::ROW_INHERITED, typed_args![term])
         }
         Fate::Committed { .. } => draft(Committed, keys::ROW_COMMITTED, &[]),
-        Fate::Never(Loss::Dropped(node, DropCause::ChangeIgnored(_))) => {
+        Fate::Never(Loss::Dropped(node, Some(DropCause::ChangeIgnored(_)))) => {
             draft(Never, keys::ROW_CHANGE_IGNORED, typed_args![node])
         }
         Fate::Never(_) => draft(Never, keys::ROW_NEVER, &[]),
@@ -331,10 +312,32 @@ fn verdict(fate: &Fate, overturns: bool) -> Draft {
     }
 }
 
-/// Drafts the row of an action that cuts or restores several links.
-fn links(first: &Happening) -> Draft {
-    let is_cut = first.cuts_link() == Some(true);
-    draft(RowKind::Action, if is_cut { keys::ROW_CUT_LINKS } else { keys::ROW_RESTORE_LINKS }, &[])
+/// Drafts the row of the actions that cut or restore several directions of links.
+fn links(members: &[&Note]) -> Draft {
+    let directions = Vec::from_iter(members.iter().filter_map(|it| Some(it.happening.link()?.0)));
+    let last = &members[members.len() - 1].happening;
+    if let Happening::Reconnect(node, _) = *last
+        && directions.iter().all(|(from, to)| [*from, *to].contains(&node))
+    {
+        return draft(RowKind::Action, keys::ROW_RECONNECT, typed_args![node]);
+    }
+    let is_cut = last.cuts_link() == Some(true);
+    let sentence = if is_cut { keys::ROW_CUT_LINKS } else { keys::ROW_RESTORE_LINKS };
+    draft(RowKind::Action, sentence, typed_args![count = format::links(&directions).len()])
+}
+
+fn role_end(end: RoleEnd) -> Draft {
+    use RowKind::{Leader, Other};
+    match end {
+        RoleEnd::Elected { term } => draft(Leader(term), keys::ROW_ELECTED, typed_args![term]),
+        RoleEnd::ElectionFailed => draft(Other, keys::ROW_ELECTIONS_FAIL, &[]),
+        RoleEnd::PreVoteFailed => draft(Other, keys::ROW_PRE_VOTES_FAIL, &[]),
+        RoleEnd::PreVoteEnded { leader } => {
+            draft(Other, keys::ROW_PRE_VOTE_ENDS, typed_args![leader])
+        }
+        RoleEnd::SteppedDown(_) => draft(Other, keys::ROW_STEPS_DOWN, &[]),
+        RoleEnd::LeaderCrashed => unreachable!("the crash has its own row"),
+    }
 }
 
 fn caught_up(rejections: usize) -> Draft {
@@ -351,7 +354,7 @@ fn keeps_up(members: &[&Note]) -> Draft {
 
 fn transfer(node: NodeId, end: TransferEnd) -> Draft {
     let sentence = match end {
-        TransferEnd::TimedOut { .. } => keys::ROW_TRANSFER_TIMED_OUT,
+        TransferEnd::TimedOut => keys::ROW_TRANSFER_TIMED_OUT,
         TransferEnd::Needless => keys::ROW_TRANSFER_NEEDLESS,
         TransferEnd::Failed => keys::ROW_TRANSFER_FAILED,
     };

@@ -11,9 +11,7 @@ use std::collections::BTreeSet;
 
 #[derive(Clone, Copy)]
 pub(super) enum TransferEnd {
-    TimedOut {
-        is_target_down: bool,
-    },
+    TimedOut,
     /// Its target was the leader before.
     Needless,
     Failed,
@@ -40,10 +38,7 @@ impl Transfers {
                     if let Some(target) = cluster.aborted_transferee(node)
                         && self.0.remove(&target)
                     {
-                        let end = TransferEnd::TimedOut {
-                            is_target_down: cluster.role(target).is_none(),
-                        };
-                        happenings.push(Happening::TransferEnded(target, end));
+                        happenings.push(Happening::TransferEnded(target, TransferEnd::TimedOut));
                     }
                 }
                 _ => {}

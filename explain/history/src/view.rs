@@ -90,6 +90,15 @@ impl<'a> View<'a> {
         Arg::Set(ids.iter().map(|id| self.history.operations[*id].name()).collect())
     }
 
+    /// Like [`names`](Self::names), but counts the writes if any is steady. No row has introduced
+    /// the name of such a write.
+    pub(super) fn names_or_count(&self, ids: &[OperationId]) -> Arg {
+        if ids.iter().any(|id| self.history.operations[*id].is_steady_write()) {
+            return Arg::Set(vec![Arg::Proposals(ids.len())]);
+        }
+        self.names(ids)
+    }
+
     /// Returns `None` if there is no sentence.
     pub(super) fn join(&self, sentences: Vec<RichText>) -> Option<String> {
         let text = rich_text::join_sentences(self.speaker.locale, sentences.into_iter());

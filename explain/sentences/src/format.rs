@@ -4,6 +4,7 @@ use i18n::Locale;
 use i18n::args;
 use i18n::keys;
 use raft_core::{MessageType, ProgressState};
+use std::collections::BTreeSet;
 
 pub use i18n::Depth;
 
@@ -37,6 +38,19 @@ pub fn node_or_none(id: u64) -> String {
 pub fn nodes(locale: Locale, ids: &[u64]) -> String {
     let names: Vec<String> = ids.iter().copied().map(node).collect();
     names.join(&locale.get(keys::WORD_LIST))
+}
+
+/// Names the links among some directions, in order: `n1→n2`, or `n1⇄n2` if both are there. Every
+/// count of links is the number of these names.
+pub fn links(directions: &[(u64, u64)]) -> Vec<String> {
+    let name = |&(from, to): &(u64, u64)| {
+        if directions.contains(&(to, from)) {
+            (from < to).then(|| format!("n{from}⇄n{to}"))
+        } else {
+            Some(format!("n{from}→n{to}"))
+        }
+    };
+    BTreeSet::from_iter(directions).into_iter().filter_map(name).collect()
 }
 
 /// Formats an inclusive range of log indexes: `entry 5` or `entries 5–7`.

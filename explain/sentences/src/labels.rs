@@ -1,8 +1,9 @@
-//! Maps invariants, rules and probe strategies to the keys of their texts.
+//! Maps invariants, rules, probe strategies and rejections to the keys of their texts.
 
 use cluster::rule::Rule;
 use i18n::keys::{self, Key};
 use raft_core::{ProbeStrategy, Rule as RaftRule};
+use timeline::journal::Rejection;
 
 /// Returns the key of an invariant's display name, or `None` if no invariant is called `name`.
 pub fn invariant_key(name: &str) -> Option<Key> {
@@ -80,6 +81,11 @@ pub fn probe_strategy_key(strategy: ProbeStrategy) -> Key {
         ProbeStrategy::LastIndex => keys::PROBE_LAST_INDEX,
         ProbeStrategy::TermHint => keys::PROBE_TERM_HINT,
     }
+}
+
+/// Returns the sentence that says why a follower has rejected an append.
+pub fn rejection_key(rejection: &Rejection) -> Key {
+    if rejection.terms.is_some() { keys::BACKOFF_OTHER_TERM } else { keys::BACKOFF_NO_ENTRY }
 }
 
 #[cfg(test)]

@@ -16,5 +16,5 @@ pub mod speaker;
 pub mod step_context;
 pub mod style;
 
-pub use labels::{invariant_key, probe_strategy_key, rule_key, violation_key};
+pub use labels::{invariant_key, probe_strategy_key, rejection_key, rule_key, violation_key};
 pub use setting::setting_text;

@@ -1,72 +1,52 @@
-//! Finds out why a node has dropped a proposal.
+//! Why a node has dropped a proposal.
 
-use super::replay::Step;
 use cluster::event::{Event, NodeEvent};
-use i18n::keys::{self, Key};
 use raft_core::{ConfChangeRefusal, NodeId, RaftEvent, StateType};
+use timeline::lab::Lab;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum DropCause {
     Leaderless,
-    Transfer,
+    /// The leader is transferring its leadership to this node.
+    Transfer(NodeId),
     Quota,
     NotForwarding,
     /// The leader is no longer a member.
     Removed,
-    /// The leader has appended a no-op in place of a membership change, for this reason.
-    ChangeIgnored(Key),
-    /// The node has dropped several proposals for different reasons.
-    Unknown,
+    /// The leader has appended a no-op in place of a membership change.
+    ChangeIgnored(ConfChangeRefusal),
 }
 
 impl DropCause {
-    /// Returns why `node` has dropped a proposal in `step`, given that it has.
-    pub(super) fn of(step: &Step, node: NodeId) -> Self {
-        let mut causes = step.events.iter().filter_map(|event| match event {
+    /// Returns why `node` has dropped a proposal in some `events`, which have led to `lab`. Returns
+    /// `None` if it has dropped none, or several for different reasons.
+    pub fn of(lab: &Lab, events: &[Event], node: NodeId) -> Option<Self> {
+        let mut causes = events.iter().filter_map(|event| match event {
             Event::Node(NodeEvent::Raft { node: own, event }) if *own == node => {
                 Self::logged(event)
             }
             _ => None,
         });
         match causes.next() {
-            Some(first) if causes.all(|it| it == first) => first,
-            None if is_removed_leader(step, node) => Self::Removed,
-            _ => Self::Unknown,
+            Some(first) => causes.all(|it| it == first).then_some(first),
+            None => is_removed_leader(lab, node).then_some(Self::Removed),
         }
     }
 
     fn logged(line: &RaftEvent) -> Option<Self> {
         Some(match line {
             RaftEvent::NoLeaderForProposal { .. } => Self::Leaderless,
-            RaftEvent::ProposalDuringTransfer { .. } => Self::Transfer,
+            RaftEvent::ProposalDuringTransfer { transferee, .. } => Self::Transfer(*transferee),
             RaftEvent::UncommittedLimit { .. } => Self::Quota,
             RaftEvent::NotForwarding { .. } => Self::NotForwarding,
-            RaftEvent::IgnoringConfChange(ignored) => Self::ChangeIgnored(match ignored.reason {
-                ConfChangeRefusal::MustLeaveJointFirst => keys::FATE_STILL_JOINT,
-                ConfChangeRefusal::NotInJoint => keys::FATE_NOT_JOINT,
-                _ => keys::FATE_CHANGE_PENDING,
-            }),
+            RaftEvent::IgnoringConfChange(ignored) => Self::ChangeIgnored(ignored.reason),
             _ => return None,
         })
     }
-
-    pub(super) fn sentence(self) -> Key {
-        match self {
-            Self::Leaderless => keys::FATE_DROPPED_LEADERLESS,
-            Self::Transfer => keys::FATE_DROPPED_TRANSFER,
-            Self::Quota => keys::FATE_DROPPED_QUOTA,
-            Self::NotForwarding => keys::FATE_DROPPED_NOT_FORWARDING,
-            Self::Removed => keys::FATE_DROPPED_REMOVED,
-            Self::ChangeIgnored(reason) => reason,
-            Self::Unknown => keys::FATE_DROPPED,
-        }
-    }
 }
 
-/// Such a leader is the only node that drops a proposal without logging it.
-fn is_removed_leader(step: &Step, node: NodeId) -> bool {
-    let raft = step.lab.cluster().and_then(|cluster| cluster.raft(node));
-    raft.is_some_and(|it| {
-        it.state() == StateType::Leader && it.trk().progress().get(node).is_none()
-    })
+/// Returns whether a node leads without being a member. It drops proposals without logging that.
+fn is_removed_leader(lab: &Lab, node: NodeId) -> bool {
+    let view = lab.node_summary(node);
+    view.is_some_and(|it| it.up && it.role == StateType::Leader && !crate::is_member(node, &it))
 }

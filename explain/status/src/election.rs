@@ -1,9 +1,9 @@
-//! The votes of a candidate, and whether a term's votes are split.
+//! The votes of a candidate, and whether a term's votes are split or late.
 
 use crate::Status;
 use crate::quorum::voters;
-use cluster::view::NodeView;
-use raft_core::{NONE, NodeId, Rule, StateType, Term};
+use cluster::view::{MessageView, NodeView};
+use raft_core::{MessageType, NONE, NodeId, Rule, StateType, Term};
 
 /// Returns whether a node is a candidate or a pre-candidate whose own vote etcd does not count yet,
 /// because it is not persisted. The paper counts that vote at once.
@@ -39,6 +39,20 @@ impl Status<'_> {
             }
         }
         (candidates.len() >= 2).then_some(SplitVote { term, candidates })
+    }
+
+    /// Returns whether a vote or its request is in flight, although its candidate has started a
+    /// later election.
+    pub fn has_late_vote(&self) -> bool {
+        let is_late = |message: &MessageView| {
+            let candidate = match message.kind {
+                MessageType::MsgVote => self.node(message.from),
+                MessageType::MsgVoteResp if !message.reject => self.node(message.to),
+                _ => None,
+            };
+            candidate.is_some_and(|it| it.role == StateType::Candidate && it.term > message.term)
+        };
+        self.lab.messages().iter().any(|it| !it.held && is_late(it))
     }
 
     /// Returns whether a candidate's votes, and those that it can still get, form a quorum.

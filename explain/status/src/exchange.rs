@@ -3,8 +3,9 @@
 use crate::Status;
 use cluster::observe::queued_message_view;
 use cluster::rule::Rule;
-use cluster::view::{Durability, MessageView};
+use cluster::view::{Durability, MessageView, NodeView, ProgressView};
 use raft_core::{Index, Message, MessageType, NodeId};
+use timeline::lab::Lab;
 
 /// Where a message is that has not been handled or lost, starting nearest to its recipient.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -77,4 +78,23 @@ pub fn reaches(message: &MessageView, index: Index) -> bool {
 
 pub fn snapshot_index(message: &MessageView) -> Option<Index> {
     message.text.message().snapshot.as_ref().map(|it| it.metadata.index)
+}
+
+/// Iterates over each `MsgApp` for `follower` that waits for the next `Ready` of `leader`, or in
+/// its outbox.
+pub fn queued_appends<'a>(
+    lab: &'a Lab,
+    leader: &'a NodeView,
+    follower: NodeId,
+) -> impl Iterator<Item = &'a Message> {
+    let in_host = leader.host.outbox.iter().map(|it| it.text.message());
+    let queued = lab.outgoing(leader.id).iter().chain(in_host);
+    queued.filter(move |it| (it.msg_type, it.to) == (MessageType::MsgApp, follower))
+}
+
+/// Returns the last index that `leader` has sent to a follower in Replicate. `Next` moves earlier,
+/// when a message is queued.
+pub fn last_sent(lab: &Lab, leader: &NodeView, row: &ProgressView) -> Index {
+    let queued = queued_appends(lab, leader, row.follower).map(|append| append.index);
+    queued.fold(row.next.saturating_sub(1), Ord::min)
 }

@@ -1,6 +1,7 @@
 //! The one definition of each basic fact about a cluster: which node works, who can reach whom, who
-//! has a quorum, who has caught up, what a node waits for, when the cluster is at rest, and which
-//! case a backoff is. Those that need only nodes and links come from `cluster::facts`.
+//! has a quorum, who has caught up, what a node waits for, what blocks or slows a write, why a
+//! proposal is dropped, when the cluster is at rest, and which case a backoff is. Those that need
+//! only nodes, links and events come from `cluster::facts`.
 //!
 //! Oracles must not use it.
 #![allow(missing_docs, reason = "a name that explains itself needs no comment")]
@@ -8,14 +9,18 @@
 
 mod backoff;
 mod catching_up;
+mod drops;
 mod election;
 pub mod exchange;
+pub mod faults;
 mod quorum;
 mod rest;
+pub mod slowness;
 pub mod wait;
 
 pub use backoff::BackoffCase;
 pub use cluster::facts::*;
+pub use drops::DropCause;
 pub use election::{SplitVote, awaits_own_vote};
 pub use quorum::{Half, VoterCount, majority, quorum_size, voters};
 

@@ -1,14 +1,21 @@
 //! Why a write is slow under a leader that can commit: the slow parts, and why they are needed.
 
-use super::SLOW_MS;
-use super::faults::{Fault, Link};
+mod finder;
+
+pub use finder::SlownessFinder;
+
+use crate::faults::{Fault, Link};
 use raft_core::NodeId;
 
+/// A write is slow if it takes longer than this. With the default settings, even a forwarded write
+/// takes half as long.
+pub const SLOW_MS: u64 = 500;
+
 /// Parts that add this much to the usual time make a write slow.
-pub(super) const ENOUGH_MS: u64 = SLOW_MS * 7 / 10;
+const ENOUGH_MS: u64 = SLOW_MS * 7 / 10;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum SlowPart {
+pub enum SlowPart {
     /// The disk of a leader whose Ready loop waits for it.
     LeadersDisk(NodeId),
     Disk(NodeId),
@@ -26,31 +33,31 @@ pub(crate) enum SlowPart {
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Slowness {
+pub struct Slowness {
     pub parts: Vec<SlowPart>,
     /// The quorum needs one of these voters, to which the parts belong.
-    pub(super) voters: Vec<NodeId>,
+    pub voters: Vec<NodeId>,
     /// The faults that have made it so.
-    pub(super) faults: Vec<Fault>,
+    pub faults: Vec<Fault>,
     /// The client's node if parts belong to it, and whether the quorum can do without it.
-    pub(super) client: Option<(NodeId, bool)>,
+    pub client: Option<(NodeId, bool)>,
 }
 
 /// Some slow parts, with the time that they are likely to add to a write.
 #[derive(Clone, Default)]
-pub(super) struct Delay {
-    pub ms: u64,
-    pub slowness: Slowness,
+struct Delay {
+    ms: u64,
+    slowness: Slowness,
 }
 
 impl Delay {
-    pub(super) fn of(part: SlowPart, ms: u64) -> Self {
+    fn of(part: SlowPart, ms: u64) -> Self {
         Delay { ms, slowness: Slowness { parts: vec![part], ..Slowness::default() } }
     }
 
     /// Returns the first of some delays in a row that is enough by itself, or else the sum of as
     /// many as it takes.
-    pub(super) fn of_path(path: &[Delay]) -> Self {
+    fn of_path(path: &[Delay]) -> Self {
         if let Some(enough) = path.iter().find(|it| it.ms >= ENOUGH_MS) {
             return enough.clone();
         }
@@ -67,12 +74,12 @@ impl Delay {
 
 impl Slowness {
     /// Returns whether the leader's own limits are the whole reason.
-    pub(super) fn is_only_limits(&self) -> bool {
+    fn is_only_limits(&self) -> bool {
         let is_limit = |it: &SlowPart| matches!(it, SlowPart::Window(_) | SlowPart::SizeLimit(_));
         !self.parts.is_empty() && self.parts.iter().all(is_limit)
     }
 
-    pub(super) fn add(&mut self, other: &Slowness) {
+    fn add(&mut self, other: &Slowness) {
         for part in &other.parts {
             if !self.parts.contains(part) {
                 self.parts.push(*part);

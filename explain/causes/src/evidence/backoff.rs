@@ -134,8 +134,7 @@ impl HandledRejection<'_> {
         let (rejection, backoff) = (self.rejection, self.backoff);
         let case = BackoffCase::of_backoff(backoff);
         match part {
-            BackoffPart::Check if rejection.terms.is_some() => keys::BACKOFF_OTHER_TERM,
-            BackoffPart::Check => keys::BACKOFF_NO_ENTRY,
+            BackoffPart::Check => sentences::rejection_key(rejection),
             BackoffPart::Hint if backoff.hint.index == 0 => keys::BACKOFF_HINT_ZERO,
             BackoffPart::Hint if backoff.hint.term == 0 => keys::BACKOFF_HINT_INDEX,
             BackoffPart::Hint if skipped_by_follower(rejection).is_some() => {

@@ -4,13 +4,14 @@
 use super::Conclusion;
 use super::budget::{self, Rank, Sentence};
 use crate::measurements::{Response, Write};
-use crate::periods::{Cause, Outage, SLOW_MS, SlowPart};
+use crate::periods::{BadPeriod, Cause};
 use crate::{View, count_while};
 use cluster::view::NodeView;
 use i18n::keys;
 use i18n::rich_text::RichText;
 use raft_core::NONE;
 use sentences::typed_args;
+use status::slowness::{SLOW_MS, SlowPart};
 
 impl View<'_> {
     /// Says whether the steady writes commit, or why not. Returns `None` without a load.
@@ -37,9 +38,8 @@ impl View<'_> {
         // Without a leader, the client tries another node with almost every write.
         let retrying = say(keys::CONCLUSION_LOAD_CLIENT, NONE);
         let outage = self.history.outage_at(self.position);
-        let is_blocked = outage.is_some_and(|it| it.is_blocked);
-        let Some(leader) = step.latest_leader().filter(|_| !is_blocked) else {
-            return [self.without_commits(outage), vec![retrying]].concat();
+        let Some(leader) = step.latest_leader().filter(|_| outage.is_none()) else {
+            return [self.without_commits(outage, rate), vec![retrying]].concat();
         };
         let route = if leader.id == client.id {
             keys::CONCLUSION_LOAD_CLIENT_TO_LEADER
@@ -52,7 +52,10 @@ impl View<'_> {
         }
         let transfer = Cause::Transfer(leader.lead_transferee);
         let cause = match leader.lead_transferee {
-            NONE => self.ongoing_slowness(rate),
+            NONE => self
+                .ongoing_period(rate)
+                .map(|it| &it.cause)
+                .filter(|it| matches!(it, Cause::Slow(_))),
             _ => Some(&transfer),
         };
         let Some(cause) = cause else {
@@ -80,34 +83,21 @@ impl View<'_> {
         cause.sentences(&self.speaker, keys::PERIOD_WRITES_WAIT, 0).into_iter().map(Some).collect()
     }
 
-    fn without_commits(&self, outage: Option<&Outage>) -> Vec<Option<RichText>> {
-        let mut sentences = match outage {
-            Some(outage) if outage.is_blocked => return self.sentences_of(&outage.cause),
-            Some(outage) if outage.election.is_hasty() => {
-                vec![self.speaker.say(keys::PERIOD_HASTY_ELECTIONS, &[])]
-            }
-            Some(Outage {
-                cause:
-                    cause @ (Cause::Crash(_)
-                    | Cause::Timeout { .. }
-                    | Cause::Return { .. }
-                    | Cause::Transfer(_)
-                    | Cause::SteppedDown(_)),
-                ..
-            }) => self.sentences_of(cause).into_iter().take(1).collect(),
-            // The others describe a state that has passed.
-            _ => Vec::new(),
+    fn without_commits(&self, outage: Option<&Cause>, rate: u64) -> Vec<Option<RichText>> {
+        let has_late_votes = self.ongoing_period(rate).is_some_and(BadPeriod::has_late_votes);
+        let headline = match outage {
+            Some(cause @ Cause::Blocked(..)) => return self.sentences_of(cause),
+            _ if has_late_votes => self.speaker.say(keys::PERIOD_LATE_VOTES, &[]),
+            Some(cause @ Cause::NoLeader(Some(_))) => self.sentences_of(cause).remove(0),
+            _ => None,
         };
-        sentences.push(self.speaker.say(keys::CONCLUSION_LOAD_NO_LEADER, &[]));
-        sentences
+        vec![headline, self.speaker.say(keys::CONCLUSION_LOAD_NO_LEADER, &[])]
     }
 
-    /// Returns the cause of the bad period that lasts, unless the present state would show it.
-    fn ongoing_slowness(&self, rate: u64) -> Option<&Cause> {
+    /// Returns the bad period that the latest writes belong to.
+    fn ongoing_period(&self, rate: u64) -> Option<&BadPeriod> {
         let periods = self.history.measurements.periods.until(self.position);
-        let latest = periods.max_by_key(|it| it.sent.1)?;
-        let is_slowness = matches!(latest.cause, Cause::Slow(_) | Cause::Unclear);
-        (is_slowness && latest.sent.1 >= self.recent_ms(rate)).then_some(&latest.cause)
+        periods.max_by_key(|it| it.sent.1).filter(|it| it.sent.1 >= self.recent_ms(rate))
     }
 
     fn has_recent_success(&self, leader: &NodeView, rate: u64) -> bool {

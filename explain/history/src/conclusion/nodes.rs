@@ -2,12 +2,14 @@
 
 use super::{Rank, Writer};
 use crate::happening::{Happening, Note};
+use crate::reasons::why_rejected;
 use crate::repairs::CatchUp;
 use crate::rows::nodes_of;
 use cluster::view::NodeView;
 use i18n::keys::{self, Key};
 use raft_core::{NodeId, StateType};
 use sentences::typed_args;
+use timeline::journal::RoleEnd;
 
 impl Writer<'_> {
     /// Tells of the leaders beside the one that has a quorum, and returns whether there are any.
@@ -27,7 +29,7 @@ impl Writer<'_> {
             return;
         };
         let elected = |note: &Note| match note.happening {
-            Happening::Elected { node, term } => Some((node, term)),
+            Happening::RoleEnded(node, RoleEnd::Elected { term }) => Some((node, term)),
             _ => None,
         };
         let Some(election) =
@@ -85,15 +87,8 @@ impl Writer<'_> {
             return false;
         }
         let values = self.name(&repair.unsynced);
-        let (node, speaker) = (repair.follower, &self.view.speaker);
-        let [_, next_name] = speaker.step.progress_names();
-        let reason = match (repair.prompted_leader, repair.backoff) {
-            (Some(leader), Some(_)) => {
-                speaker.say(keys::CONCLUSION_PROMPTED, typed_args![node, leader, next_name])
-            }
-            _ => None,
-        };
-        let args = typed_args![nodes = vec![node], values];
+        let reason = why_rejected(&self.view.speaker, repair);
+        let args = typed_args![nodes = vec![repair.follower], values];
         self.say(rank, keys::CONCLUSION_RECOVERED, args, Vec::from_iter(reason))
     }
 

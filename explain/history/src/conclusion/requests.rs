@@ -49,7 +49,7 @@ impl Writer<'_> {
         if let Some((note, node, end)) = transfer {
             let leader = self.view.speaker.step.latest_leader();
             let sentence = match end {
-                TransferEnd::TimedOut { .. } => keys::CONCLUSION_TRANSFER_TIMED_OUT,
+                TransferEnd::TimedOut => keys::CONCLUSION_TRANSFER_TIMED_OUT,
                 // Beside a later leader, this would read as a contradiction.
                 TransferEnd::Needless if leader.is_none_or(|it| it.id != node) => return,
                 TransferEnd::Needless => keys::CONCLUSION_TRANSFER_NEEDLESS,
@@ -62,11 +62,14 @@ impl Writer<'_> {
     /// Tells the latest configuration, and the latest read that was not stale.
     pub(super) fn tell_answers(&mut self) {
         let config = self.notes.iter().rev().find_map(|note| match &note.happening {
-            Happening::Members(config) => Some((note, Arg::Config(Box::new((**config).clone())))),
+            Happening::Members(config) => Some((note, config)),
             _ => None,
         });
         if let Some((note, config)) = config {
-            self.tell(note, keys::CONCLUSION_MEMBERS, typed_args![config]);
+            let is_joint = !config.voters_outgoing.is_empty();
+            let sentence = if is_joint { keys::CONCLUSION_JOINT } else { keys::CONCLUSION_MEMBERS };
+            let config = Arg::Config(Box::new((**config).clone()));
+            self.tell(note, sentence, typed_args![config]);
         }
         let read = self.notes.iter().rev().find_map(|note| match &note.happening {
             Happening::ReadEnded { id, end: ReadEnd::Answered { value, stale: None }, .. } => {

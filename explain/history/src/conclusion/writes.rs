@@ -1,7 +1,6 @@
 //! The sentences of a result about writes and membership changes.
 
 use super::{Rank, Writer};
-use crate::drops::DropCause;
 use crate::happening::Happening;
 use crate::operation::{Effect, Fate, Loss, OperationId, Revocation, Whereabouts};
 use i18n::keys::{self, Key};
@@ -12,6 +11,7 @@ use sentences::fact::Args;
 use sentences::speaker::word_count;
 use sentences::typed_args;
 use sorting::SortWithKey;
+use status::DropCause;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
@@ -67,7 +67,11 @@ impl Writer<'_> {
         self.named.extend(ids);
         let is_long =
             word_count(self.view.speaker.locale, &self.view.names_text(ids)) > MAX_NAME_WORDS;
-        if is_long { Arg::Set(vec![Arg::Proposals(ids.len())]) } else { self.view.names(ids) }
+        if is_long {
+            Arg::Set(vec![Arg::Proposals(ids.len())])
+        } else {
+            self.view.names_or_count(ids)
+        }
     }
 
     /// Returns the rank of the latest verdict on some writes.
@@ -157,7 +161,7 @@ impl Writer<'_> {
                     }
                     (keys::CONCLUSION_LOST_WITH, node)
                 }
-                Some(&Fate::Never(Loss::Dropped(node, DropCause::ChangeIgnored(_)))) => {
+                Some(&Fate::Never(Loss::Dropped(node, Some(DropCause::ChangeIgnored(_))))) => {
                     (keys::CONCLUSION_CHANGE_IGNORED, node)
                 }
                 _ => (keys::CONCLUSION_NEVER, 0),

@@ -2,7 +2,6 @@
 
 use super::Judge;
 use crate::copies::Copies;
-use crate::drops::DropCause;
 use crate::operation::{Fate, Loss, Revocation, Whereabouts};
 use cluster::Cluster;
 use cluster::event::{
@@ -11,12 +10,18 @@ use cluster::event::{
 use cluster::input::{Input, NodeInput, RequestId};
 use cluster::view::{MessageView, RequestWait};
 use raft_core::{EntryId, MessageType, NodeId};
+use status::DropCause;
 
 impl Judge<'_> {
     pub(super) fn find_suspects(&mut self, event: &Event) {
         match *event {
             Event::Network(NetworkEvent::Lost { ref message, .. }) => {
-                self.suspect_message(message, Loss::MessageLost)
+                let loss = if message.kind == MessageType::MsgProp {
+                    Loss::ForwardingLost { from: message.from, to: message.to }
+                } else {
+                    Loss::MessageLost
+                };
+                self.suspect_message(message, loss);
             }
             Event::Network(NetworkEvent::Delivered { ref message }) => {
                 let loss = if message.kind == MessageType::MsgProp {
@@ -56,8 +61,8 @@ impl Judge<'_> {
     fn dropped_by(&self, node: NodeId) -> Loss {
         // A leader that resumes can append it, and then find a later leader's entries in its inbox.
         let truncates = |it: &Event| matches!(it, Event::Log(LogEvent::Truncated { .. }));
-        match DropCause::of(self.step, node) {
-            DropCause::Unknown if self.step.events.iter().any(truncates) => Loss::Overwritten,
+        match DropCause::of(self.step.lab, self.step.events, node) {
+            None if self.step.events.iter().any(truncates) => Loss::Overwritten,
             cause => Loss::Dropped(node, cause),
         }
     }

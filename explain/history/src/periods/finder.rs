@@ -1,18 +1,18 @@
 //! Samples what the open steady writes wait for, and puts each slow or failed one into a period.
 
-use super::faults::Link;
 use super::laggards::Laggards;
 use super::moment::{Attempt, Moment};
-use super::outages::{Election, Outages};
-use super::{BadPeriod, BadPeriods, Cause, is_slow};
+use super::outages::Outages;
+use super::{BadPeriod, BadPeriods, Cause, Leaderless, is_slow};
 use crate::History;
 use crate::happening::Happening;
 use crate::measurements::Write;
-use crate::operation::{Fate, OperationId};
+use crate::operation::{Fate, Loss, OperationId};
 use crate::replay::Step;
 use cluster::event::{ClientEvent, Event, LossReason, NetworkEvent, UnknownReason};
 use litemap::LiteMap;
 use status::Status;
+use status::faults::Link;
 
 /// The virtual time between two samples. A slow write has a dozen of them.
 const SAMPLE_MS: u64 = 40;
@@ -37,6 +37,7 @@ struct YoungWrite {
     shares: Vec<(Cause, u64)>,
     /// Why it is certain to fail.
     doom: Option<Cause>,
+    leaderless: Leaderless,
 }
 
 impl YoungWrite {
@@ -69,9 +70,9 @@ impl PeriodFinder {
             self.blame(0, step, history, happenings);
         }
         if self.young.is_empty() && !status::has_load(step.lab) {
-            self.outages.skip();
+            self.outages = Outages::default();
         } else if self.outages.read(step) {
-            self.record_outage(step, history);
+            history.outages.push(step.position, self.outages.cause.clone());
         }
         if !step.is_quiet && history.measurements.period().is_some() {
             self.follow_losses(step);
@@ -87,16 +88,6 @@ impl PeriodFinder {
             }
         }
         self.sample(step, history, happenings);
-    }
-
-    fn record_outage(&self, step: &Step, history: &mut History) {
-        history.outages.push(step.position, self.outages.ongoing().cloned());
-        let periods = &mut history.measurements.periods;
-        if let Some(outage) = self.outages.recent(step.lab.now_ms())
-            && let Some(number) = periods.continued_by(&outage.cause, outage.election.start_ms)
-        {
-            periods.change(number, step.position, |it| it.election = outage.election);
-        }
     }
 
     fn follow_losses(&mut self, step: &Step) {
@@ -118,23 +109,30 @@ impl PeriodFinder {
                 && request.is_steady_write()
             {
                 let attempt = Attempt { request, node, sent_ms: step.lab.now_ms(), entry: None };
-                self.young.push(YoungWrite { id, attempt, shares: Vec::new(), doom: None });
+                let (shares, doom, leaderless) = Default::default();
+                self.young.push(YoungWrite { id, attempt, shares, doom, leaderless });
             }
         }
     }
 
     /// Notes why some writes can never commit. Later samples would only see the aftermath.
     fn follow_dooms(&mut self, step: &Step, happenings: &[Happening]) {
-        let mut moment = None;
         for happening in happenings {
             if let Happening::Verdict { id, fate: Fate::Never(loss), .. } = *happening
-                && let Some(write) = self.young.iter_mut().find(|it| it.id == id)
+                && let Some(place) = self.young.iter().position(|it| it.id == id)
             {
-                let moment = moment.get_or_insert_with(|| {
-                    Moment::new(Status::of(step.lab), &self.outages, &self.losses)
-                });
-                write.doom = moment.doom_of(write.attempt, Some(loss));
+                self.doom(place, step, Some(loss));
             }
+        }
+    }
+
+    /// Notes why the young write at some place is certain to fail, unless that is known.
+    fn doom(&mut self, place: usize, step: &Step, loss: Option<Loss>) {
+        let (write, status) = (&mut self.young[place], Status::of(step.lab));
+        let moment = Moment::new(&status, self.outages.cause.as_ref(), &self.losses);
+        write.doom = write.doom.take().or_else(|| moment.doom_of(write.attempt, loss));
+        if let Some(Loss::ForwardingLost { to, .. }) = loss {
+            write.leaderless.forwarded_to = Some(to);
         }
     }
 
@@ -150,10 +148,8 @@ impl PeriodFinder {
             return;
         }
         if let Some(place) = self.young.iter().position(|it| it.attempt.request == request) {
-            let write = &mut self.young[place];
             if let ClientEvent::RequestUnknown { reason: UnknownReason::Crashed, .. } = event {
-                let moment = Moment::new(Status::of(step.lab), &self.outages, &self.losses);
-                write.doom = write.doom.take().or(moment.doom_of(write.attempt, None));
+                self.doom(place, step, None);
             }
             if event.is_failure() {
                 self.blame(place, step, history, happenings);
@@ -186,9 +182,12 @@ impl PeriodFinder {
         let Some(until_ms) = step.lab.peek().filter(|it| *it > first_ms) else { return };
         self.next_sample_ms = until_ms.next_multiple_of(SAMPLE_MS);
 
-        let moment = Moment::new(Status::of(step.lab), &self.outages, &self.losses);
+        let (status, outage) = (Status::of(step.lab), self.outages.cause.as_ref());
+        let moment = Moment::new(&status, outage, &self.losses);
+        let has_late_vote = matches!(outage, Some(Cause::NoLeader(_))) && status.has_late_vote();
         self.laggards.read(&moment, happenings);
         for write in self.young.iter_mut().filter(|it| it.doom.is_none()) {
+            write.leaderless.has_late_votes |= has_late_vote;
             write.attempt.entry = history.operation(write.id).entries(step.position).last();
             if let Some(cause) = moment.cause_of(write.attempt) {
                 write.add(cause, self.next_sample_ms - first_ms);
@@ -208,13 +207,13 @@ impl PeriodFinder {
         let Attempt { request, sent_ms, .. } = write.attempt;
         let start = history.operation(write.id).position;
         let periods = &mut history.measurements.periods;
-        let cause = write.into_cause(periods);
+        let (seen, cause) = (write.leaderless, write.into_cause(periods));
+        let is_leaderless = matches!(cause, Cause::NoLeader(_));
         let number = periods.continued_by(&cause, sent_ms).unwrap_or_else(|| {
-            let outage = self.outages.recent(sent_ms).filter(|it| it.cause == cause);
-            let election = outage.map_or_else(Election::default, |it| it.election);
             let (sent, slowest_ms, [slow, failed, waiting]) = ((sent_ms, sent_ms), 0, [0; 3]);
+            let leaderless = Leaderless::default();
             let period =
-                BadPeriod { sent, start, slow, failed, waiting, slowest_ms, cause, election };
+                BadPeriod { sent, start, slow, failed, waiting, slowest_ms, cause, leaderless };
             let number = periods.add(step.position, period);
             happenings.push(Happening::BadPeriod(number));
             number
@@ -223,6 +222,11 @@ impl PeriodFinder {
             period.sent = (period.sent.0.min(sent_ms), period.sent.1.max(sent_ms));
             period.start = period.start.min(start);
             period.waiting += 1;
+            if is_leaderless {
+                let Leaderless { has_late_votes, forwarded_to } = &mut period.leaderless;
+                *has_late_votes |= seen.has_late_votes;
+                *forwarded_to = forwarded_to.or(seen.forwarded_to);
+            }
         });
         if let Some(write) = history.measurements.write_mut(request) {
             write.period = Some(number);

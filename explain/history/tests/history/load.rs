@@ -1,7 +1,7 @@
 //! Steady writes: the effects of the settings, and an oracle for the chart, the rows and the state.
 
 mod fewest_faults;
-mod oracle;
+pub(crate) mod oracle;
 mod periods;
 
 use crate::{history, play, rows};
@@ -140,10 +140,10 @@ fn a_follower_that_has_only_rejected_appends_has_no_row() {
     expect_test::expect![[r#"
         1 Time out n1
         32 n1 becomes the leader in term 1
-        144 Cut 5 links
+        144 Cut 4 links
         145 Send 10 writes a second to n1
         234 Restore 2 links
-        292 n2 has every committed entry, after 1 rejection [An earlier append had not arrived.]
+        292 n2 has every committed entry, after 1 rejection [n2 lacked entry 3, which the append checked.]
     "#]]
     .assert_eq(&rows(&history(&run, Depth::Etcd), &run, Locale::EN));
 }
@@ -158,11 +158,14 @@ fn appends_that_overtake_each_other_share_a_row_while_it_is_true() {
         1 Time out n1
         14 n1 becomes the leader in term 1
         99 Send 40 writes a second to n1
-        522 n2, n3 have every committed entry, after 11 rejections [An append had overtaken an earlier one.]
-        833 n2, n3 have every committed entry, after 16 rejections [An append had overtaken an earlier one.]
-        1187 n2, n3 have every committed entry, after 9 rejections [An append had overtaken an earlier one.]
-        1302 n2, n3 have every committed entry, after 5 rejections [An append had overtaken an earlier one.]
-        1489 n2, n3 have every committed entry, after 4 rejections [An append had overtaken an earlier one.]
+        522 n2, n3 have every committed entry, after 11 rejections in total [n3 lacked entry 4, which the append checked.]
+        560 n2 has every committed entry, after 2 rejections
+        736 n2, n3 have every committed entry, after 9 rejections in total [n3 lacked entry 10, which the append checked.]
+        767 n2 has every committed entry, after 2 rejections
+        833 n2, n3 have every committed entry, after 3 rejections in total [n3 lacked entry 21, which the append checked.]
+        1187 n2, n3 have every committed entry, after 9 rejections in total [n3 lacked entry 22, which the append checked.]
+        1302 n2, n3 have every committed entry, after 5 rejections in total [n2 lacked entry 33, which the append checked.]
+        1489 n2, n3 have every committed entry, after 4 rejections in total [n2 lacked entry 36, which the append checked.]
     "#]].assert_eq(&rows(&history(&run, Depth::Etcd), &run, Locale::EN));
 }
 

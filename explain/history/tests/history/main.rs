@@ -155,7 +155,7 @@ fn a_new_retry_limit_overturns_a_verdict() {
         475 x=1 is committed
         1 write: 1 committed, 0 never will, 0 undecided
         n1 is the leader, and has a quorum. / n2 is still cut off from the leader.
-        x=1 can never commit. / Its last copy was in a message that was lost. n2 is still cut off from the leader.
+        x=1 can never commit. / n2 forwarded it to n1, but the message was lost. n2 is still cut off from the leader.
         x=1 is undecided. / No copy can commit, but the client can still retry.
         x=1 is committed and applied on every node. /
     "#]].assert_eq(&summary(&format!("cluster nodes=3 seed=1\n{LED}{script}")));
@@ -177,7 +177,7 @@ fn a_lost_disk_overturns_a_commit() {
         171 Time out n3
         186 n3 becomes the leader in term 2
         186 Violation: n3 is the leader in term 2 but lacks x=1, which was committed [The invariant is “Leader Completeness”.]
-        219 n2 catches up after 1 rejection
+        219 n2 catches up after 1 rejection [n2 lacked entry 1, which the append checked.]
         229 x=1 was committed, but is replaced [At its index (2), a node has committed another entry. Its client was told that it had succeeded.]
         229 Violation: A client was told that x=1 succeeded, but n3 has the no-op entry of term 2 at that write’s index [The invariant is “State Machine Safety”.]
         1 write: 0 committed, 1 never will, 0 undecided
@@ -196,7 +196,7 @@ fn a_write_without_a_quorum_waits_and_reads_and_members_have_results() {
         96 Crash n2, n3 [n2’s committed falls from 1 to 0, because the newer value was not fsynced.]
         97 Propose x=1 to n1
         130 Restart n2
-        172 n2 catches up after 2 rejections [An earlier append had not arrived.]
+        172 n2 catches up after 2 rejections [n2 lacked entry 2, which the append checked.]
         181 x=1 is committed
         219 Send a ReadIndex read of x to n1
         235 The response to a ReadIndex read of x is “1”

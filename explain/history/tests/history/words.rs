@@ -1,7 +1,8 @@
 //! Reads every row, reason and result, and the lettered lines of every backoff, as English text.
 //! Checks each node, count and step that they name against the nodes' own logs and events.
 //!
-//! The rows are also read in the swarm's runs, which have every setting and fault.
+//! The rows are also read in the swarm's runs, which have every setting and fault. Each reason is
+//! also compared with the narration.
 //!
 //! It uses neither `status` nor the history's own record, and fails on a text without a rule. Every
 //! write in its runs has its own text, which the history does not rely on.
@@ -13,6 +14,7 @@ mod duties;
 mod facts;
 mod pattern;
 mod periods;
+mod quotes;
 mod reasons;
 mod record;
 mod results;
@@ -56,6 +58,10 @@ const SWARM_SITUATIONS: [&str; 8] = [
 /// The swarm's runs in which a cause has outlived its fault, a snapshot was sent twice, and the
 /// steady writes have started under a deposed leader.
 const ONCE_FALSE: [u64; 3] = [419, 263, 459];
+
+/// The runs with lasting faults in which a step down was blamed on an isolated node, and a conflict
+/// on a lost append.
+const ONCE_CONTRADICTED: [u64; 2] = [55, 77];
 
 /// Reads the texts of one run.
 struct Reader<'a> {
@@ -125,6 +131,12 @@ impl Reader<'_> {
                 let subject = self.judge(&[rows::RULES], &text, (since, position), &[]);
                 let mut subject = subject.unwrap_or_default();
                 for sentence in pattern::sentences(&reason.unwrap_or_default()) {
+                    let now = Said::new(self.record, here, here, &[]);
+                    if since == here
+                        && let Some(told) = now.contradiction(&text, sentence)
+                    {
+                        self.fault(format!("{sentence:?} is not the narration of {told}"));
+                    }
                     let tables = [rows::REASONS, reasons::RULES];
                     let is_of_row = pattern::has_rule(rows::REASONS, sentence, self.record);
                     let steps = if is_of_row { (since, position) } else { (0, here) };
@@ -275,6 +287,14 @@ fn every_row_of_the_swarms_runs_is_true_at_its_step() {
             "no run has {words:?}"
         );
     }
+}
+
+#[test]
+fn under_lasting_faults_every_reason_is_true_and_that_of_the_narration() {
+    sweep::for_each(sweep::seeds(100).chain(ONCE_CONTRADICTED), |seed| {
+        let run = swarm_runs::with_lasting_faults(seed);
+        assert_true(&format!("lasting {seed}"), &Record::of(&run, Depth::Etcd), &run, Texts::Rows);
+    });
 }
 
 #[test]

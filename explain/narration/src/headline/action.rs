@@ -26,7 +26,8 @@ impl<'a> Action<'a> {
         // A resumed node handles queued requests after its inbox, and no other event marks them.
         let is_resuming =
             matches!(step.events, [Event::Machine(MachineEvent::ProcessResumed { .. }), ..]);
-        let starts_action = |event| starts_action(event) || is_resuming && is_proposal(event);
+        let starts_action =
+            |event: &Event| event.starts_call() || is_resuming && is_proposal(event);
         for (at, other) in step.events.iter().enumerate() {
             if starts_action(other) && is_found {
                 end = at;
@@ -204,17 +205,4 @@ pub(super) fn is_term_change(event: &Event) -> bool {
 fn is_proposal(event: &Event) -> bool {
     use NodeEvent::{ProposalBlocked, ProposalDropped, Proposed};
     matches!(event, Event::Node(Proposed { .. } | ProposalDropped { .. } | ProposalBlocked { .. }))
-}
-
-fn starts_action(event: &Event) -> bool {
-    matches!(
-        event,
-        Event::Network(NetworkEvent::Delivered { .. })
-            | Event::Node(
-                NodeEvent::Ticked { .. }
-                    | NodeEvent::StageDone { .. }
-                    | NodeEvent::UnreachableReported { .. }
-                    | NodeEvent::SnapshotReported { .. }
-            )
-    )
 }

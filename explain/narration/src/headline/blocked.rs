@@ -47,9 +47,7 @@ pub(super) fn with_blocked_copies(step: &StepContext, draft: Draft, id: RequestI
     let Some(cluster) = step.lab.cluster() else {
         return draft;
     };
-    let waiting = step.node_ids_where(&|node| {
-        cluster.blocked_proposals(node.id).any(|it| RequestId::of_write(&it.entry) == Some(id))
-    });
+    let waiting = step.node_ids_where(&|node| cluster.has_blocked_write(node.id, id));
     if waiting.is_empty() {
         return draft;
     }

@@ -230,7 +230,7 @@ fn with_fate_of_write(step: &StepContext, cluster: &Cluster, draft: Draft, id: R
     // Each attempt can leave its own entry. One that can still be committed matters most.
     let viable = copies.iter().find(|entry| superseded_by(step, entry).is_none());
     let draft = match viable.or(copies.first()) {
-        None => draft
+        None => with_lost_forwarding(step, draft, id)
             .with_args(typed_args![append = message_name(step, MessageType::MsgApp)])
             .reason(TOLD_GAVE_UP_ABSENT)
             .reason_if(is_being_replicated(step, id), TOLD_WRITE_IN_APPEND),
@@ -252,6 +252,16 @@ fn with_fate_of_write(step: &StepContext, cluster: &Cluster, draft: Draft, id: R
     super::blocked::with_blocked_copies(step, draft, id)
         .reason_if(is_being_forwarded(step, id), TOLD_GAVE_UP_IN_FLIGHT)
         .reason(TOLD_GAVE_UP_UNKNOWN)
+}
+
+/// Adds that a node has forwarded the write `id` in a message that was lost, if one has.
+fn with_lost_forwarding(step: &StepContext, draft: Draft, id: RequestId) -> Draft {
+    match step.recent_losses().find(|it| forwards(it.text.message(), id)) {
+        Some(lost) => draft
+            .with_args(typed_args![from = lost.from, to = lost.to])
+            .reason(TOLD_GAVE_UP_FORWARDING_LOST),
+        None => draft,
+    }
 }
 
 /// Adds the writes that a leader commits at `indexes` although their clients have given up.
@@ -317,12 +327,15 @@ fn is_being_replicated(step: &StepContext, id: RequestId) -> bool {
     appends.any(|view| view.text.message().entries.iter().any(is_write))
 }
 
+/// Returns whether a message is a `MsgProp` with the write `id`.
+fn forwards(message: &Message, id: RequestId) -> bool {
+    message.msg_type == MessageType::MsgProp
+        && message.entries.first().and_then(RequestId::of_write) == Some(id)
+}
+
 /// Returns whether a `MsgProp` with the write `id` is queued at a node or is in flight.
 fn is_being_forwarded(step: &StepContext, id: RequestId) -> bool {
-    let carries = |message: &Message| {
-        message.msg_type == MessageType::MsgProp
-            && message.entries.first().and_then(RequestId::of_write) == Some(id)
-    };
+    let carries = |message: &Message| forwards(message, id);
     let in_flight = step.lab.messages();
     in_flight.iter().any(|view| carries(view.text.message()))
         || step.nodes.iter().any(|node| {

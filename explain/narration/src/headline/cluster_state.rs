@@ -1,7 +1,7 @@
 //! Headline rules that describe the state of the cluster when no event is worth a headline: what
 //! it is waiting for.
 
-use super::{commits, elections, progress, vocabulary};
+use super::{commits, elections, progress, restarts, vocabulary};
 use crate::arg::Arg;
 use crate::draft::Draft;
 use crate::election_wait::{first_to_time_out, ticks_wait_for_disk, waits_for_disk};
@@ -254,9 +254,7 @@ fn match_behind(step: &StepContext, leader: &NodeView, row: &ProgressView) -> Dr
         ProgressState::Probe => draft(TOLD_WAITS_PROBING),
         ProgressState::Snapshot => draft(TOLD_WAITS_SNAPSHOT),
         ProgressState::Replicate => {
-            // `Next` moves when a message is queued, which is before the host sends it.
-            let queued = progress::queued_appends(step, leader.id, row.follower);
-            let last = queued.map(|append| append.index).fold(row.next - 1, Ord::min);
+            let last = status::exchange::last_sent(step.lab, leader, row);
             if last <= row.matched {
                 return draft(TOLD_WAITS_UNSENT);
             }
@@ -287,6 +285,9 @@ pub(super) fn too_few_running(step: &StepContext) -> Option<Draft> {
 
 /// Describes a cluster without a leader.
 pub(super) fn leaderless(step: &StepContext) -> Option<Draft> {
+    if step.nodes.iter().all(|node| node.up && restarts::has_no_members(node)) {
+        return Some(Draft::new(TOLD_NO_MEMBERS, &[]));
+    }
     let draft = Draft::new(TOLD_NOBODY, &[]).suggest(TOLD_PLAY_NEXT).suggest_recovery();
     if step.nodes.iter().any(|node| step.reachable_voters(node).is_quorum) {
         return Some(with_election_timer(step, draft));

@@ -24,12 +24,10 @@ pub(super) fn network_fault(step: &StepContext, event: &Event) -> Option<Draft> 
         NetworkEvent::Isolated { node } => isolation_draft(step, step.node(*node)?),
         NetworkEvent::LinkCut { from, to } => cut_draft(step, *from, *to),
         NetworkEvent::LinkRestored { from, to } => {
-            let headline = if step.links.cuts.iter().any(|(a, b)| a == from || b == from) {
-                TOLD_LINK_WHOLE
-            } else {
-                TOLD_RECONNECTED
-            };
-            Draft::new(headline, typed_args![from, to])
+            match step.lab.cluster().and_then(|it| it.reconnected_by(*from, *to)) {
+                Some(node) => Draft::new(TOLD_RECONNECTED, typed_args![node, from, to]),
+                None => Draft::new(TOLD_LINK_WHOLE, typed_args![from, to]),
+            }
         }
         NetworkEvent::Healed => heal_draft(step).covering(step, &is_release),
         _ => return None,

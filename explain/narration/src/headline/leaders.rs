@@ -11,7 +11,7 @@ use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use i18n::keys::*;
 use raft_core::{MessageType, NodeId, RaftEvent, StateType};
-use status::voters;
+use status::{StepDown, voters};
 
 /// Describes a node that wins an election.
 pub(super) fn leader_elected(step: &StepContext, event: &Event) -> Option<Draft> {
@@ -90,14 +90,16 @@ pub(super) fn leader_steps_down(step: &StepContext, event: &Event) -> Option<Dra
     };
     let action = Action::containing(step, event);
     let args = typed_args![node];
-    if action.has_logged(|it| matches!(it, RaftEvent::SteppedDown { .. })) {
-        let draft = Draft::new(TOLD_NO_QUORUM, args).reason(TOLD_NO_QUORUM_WHY);
-        return Some(draft.with_count(step.count_voters(step.node(node)?, &[])));
-    }
-    let Some(message) = action.message_to(node).filter(|it| it.term >= term) else {
-        let is_removed = action.has_logged(|it| matches!(it, RaftEvent::SwitchedConfig { .. }));
-        let draft = Draft::new(TOLD_STOPS_LEADING, args);
-        return Some(draft.reason_if(is_removed, TOLD_DECLINES_NOT_VOTER));
+    let message = match StepDown::of(action.events, node, term) {
+        Some(StepDown::LaterTerm { .. }) => action.message_to(node)?,
+        Some(StepDown::NoQuorum) => {
+            let draft = Draft::new(TOLD_NO_QUORUM, args).reason(TOLD_NO_QUORUM_WHY);
+            return Some(draft.with_count(step.count_voters(step.node(node)?, &[])));
+        }
+        Some(StepDown::NotVoter) => {
+            return Some(Draft::new(TOLD_STOPS_LEADING, args).reason(TOLD_DECLINES_NOT_VOTER));
+        }
+        None => return Some(Draft::new(TOLD_STOPS_LEADING, args)),
     };
     let headline = match message.kind {
         MessageType::MsgVote => TOLD_DEPOSED_VOTE,

@@ -13,7 +13,8 @@ use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{NodeView, ProgressView};
 use i18n::keys::*;
 use raft_core::ProgressState::{Probe, Replicate, Snapshot};
-use raft_core::{Index, Message, MessageType, NodeId};
+use raft_core::{Index, MessageType, NodeId};
+use status::exchange::queued_appends;
 
 /// What a leader has just learned about a follower.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -311,7 +312,8 @@ pub(super) fn with_paused_followers<'a>(
         }
     }
     let paused = rows.filter(|row| row.paused);
-    let appends = paused.flat_map(|row| queued_appends(step, leader, row.follower));
+    let Some(leader) = step.node(leader) else { return draft };
+    let appends = paused.flat_map(|row| queued_appends(step.lab, leader, row.follower));
     let mut queued = Vec::from_iter(appends.map(|append| append.to));
     if queued.is_empty() {
         return draft;
@@ -319,19 +321,6 @@ pub(super) fn with_paused_followers<'a>(
     let queued_count = queued.len();
     queued.dedup();
     draft.with_args(typed_args![queued, queued_count]).etcd_reason(step, TOLD_ALREADY_QUEUED)
-}
-
-/// Iterates over each `MsgApp` for `follower` that waits for the leader's next `Ready` or in its
-/// outbox.
-pub(super) fn queued_appends<'a>(
-    step: &'a StepContext,
-    leader: NodeId,
-    follower: NodeId,
-) -> impl Iterator<Item = &'a Message> {
-    let in_raft = step.lab.outgoing(leader).iter();
-    let in_host = step.node(leader).into_iter().flat_map(|it| &it.host.outbox);
-    let queued = in_raft.chain(in_host.map(|it| it.text.message()));
-    queued.filter(move |it| (it.msg_type, it.to) == (MessageType::MsgApp, follower))
 }
 
 /// Returns the first and the last entry that a full window keeps `leader` from sending.

@@ -1,7 +1,7 @@
 //! Headline rules for proposals, including membership changes: a node appends, forwards or drops
 //! each one.
 
-use super::action::{Action, logged};
+use super::action::Action;
 use super::{blocked, progress};
 use crate::arg::{Arg, shorten};
 use crate::draft::Draft;
@@ -11,10 +11,8 @@ use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::RequestId;
 use cluster::view::NodeView;
 use i18n::keys::*;
-use raft_core::{
-    ConfChangeRefusal, ConfChangeV2, Index, Message, MessageType, NodeId, RaftEvent, StateType,
-};
-use status::voters;
+use raft_core::{ConfChangeRefusal, ConfChangeV2, Index, Message, MessageType, NodeId};
+use status::{DropCause, voters};
 
 /// How far back to look for an earlier copy of a request. The limit keeps each step cheap.
 const DUPLICATE_SEARCH_ENTRIES: Index = 64;
@@ -62,25 +60,21 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
         let rows = progress::rows_before(action, view);
         return Some(progress::with_paused_followers(step, draft, node, rows));
     }
-    let mut lines = action.events.iter().filter_map(logged);
-    let dropped = lines.find_map(|line| match line {
-        RaftEvent::ProposalDuringTransfer { transferee, .. } => {
-            Some((TOLD_REFUSED_TRANSFER, *transferee))
-        }
-        RaftEvent::UncommittedLimit { .. } => Some((TOLD_REFUSED_QUOTA, 0)),
-        RaftEvent::NoLeaderForProposal { .. } => Some((TOLD_REFUSED_LEADERLESS, 0)),
-        RaftEvent::NotForwarding { .. } => Some((TOLD_REFUSED_NOT_LEADING, 0)),
-        _ => None,
-    });
     // A trace records neither log lines nor queued messages, so the remaining branches are unknown.
     if step.lab.recording().is_some() {
         return None;
     }
     let is_forwarded =
         |message: &Message| message.msg_type == MessageType::MsgProp && message.to == view.lead;
-    // A leader that was removed is the only node that drops a proposal without logging it.
-    let is_removed = view.role == StateType::Leader && !status::is_member(node, view);
-    match dropped.or(is_removed.then_some((TOLD_REFUSED, 0))) {
+    let dropped = match DropCause::of(step.lab, action.events, node) {
+        Some(DropCause::Transfer(transferee)) => Some((TOLD_REFUSED_TRANSFER, transferee)),
+        Some(DropCause::Quota) => Some((TOLD_REFUSED_QUOTA, 0)),
+        Some(DropCause::Leaderless) => Some((TOLD_REFUSED_LEADERLESS, 0)),
+        Some(DropCause::NotForwarding) => Some((TOLD_REFUSED_NOT_LEADING, 0)),
+        Some(DropCause::Removed) => Some((TOLD_REFUSED, 0)),
+        Some(DropCause::ChangeIgnored(_)) | None => None,
+    };
+    match dropped {
         Some((headline, peer)) => Some(
             draft
                 .with_headline(headline)
@@ -180,11 +174,8 @@ fn with_outlook(step: &StepContext, draft: Draft, leader: &NodeView, usual: Key)
 
 /// Describes a leader that appends a membership change, or a no-op entry in its place.
 fn change_appended(step: &StepContext, action: Action, draft: Draft, leader: &NodeView) -> Draft {
-    let refusal = action.events.iter().filter_map(logged).find_map(|line| match line {
-        RaftEvent::IgnoringConfChange(ignored) => Some(ignored.reason),
-        _ => None,
-    });
-    let Some(refusal) = refusal else {
+    let Some(DropCause::ChangeIgnored(refusal)) = DropCause::of(step.lab, action.events, leader.id)
+    else {
         let draft = draft.with_headline(TOLD_CHANGE);
         return with_outlook(step, draft, leader, TOLD_CHANGE_WHY);
     };

@@ -91,7 +91,16 @@ fn with_changed_config(step: &StepContext, draft: Draft, node: &NodeView) -> Dra
         ])
         .reason(TOLD_RESTART_CONFIG)
         .reason_if(!was_voter && voters(node).contains(&node.id), TOLD_VOTER_AGAIN)
-        .reason(if awaits_members { TOLD_MEMBERS_IN_LOG } else { TOLD_RESTART_CONFIG_WHY })
+        .reason(match () {
+            () if has_no_members(node) => TOLD_WAL_WITHOUT_MEMBERS,
+            () if awaits_members => TOLD_MEMBERS_IN_LOG,
+            () => TOLD_RESTART_CONFIG_WHY,
+        })
+}
+
+/// Returns whether a node has no voters in its configuration, and no entry that could add one.
+pub(super) fn has_no_members(node: &NodeView) -> bool {
+    node.log.last == 0 && voters(node).is_empty()
 }
 
 /// Adds a term and a vote that the crash has lost. The simulator reports such a loss at the crash,

@@ -77,6 +77,8 @@ pub(crate) struct Oracle {
     pub at_crash: BTreeMap<NodeId, (Term, NodeId)>,
     /// The entries that each node has acknowledged without persisting them, since its last crash.
     pub acknowledged_early: BTreeSet<(NodeId, EntryId)>,
+    /// The nodes that have been isolated at any step.
+    pub once_isolated: BTreeSet<NodeId>,
     /// The entries that each node has ever discarded for a conflict.
     pub discarded: BTreeSet<(NodeId, EntryId)>,
     /// The sender, the receiver and the entries of each lost message that had any.
@@ -113,6 +115,7 @@ impl Oracle {
             ended_request_count: 0,
             at_crash: BTreeMap::new(),
             acknowledged_early: BTreeSet::new(),
+            once_isolated: BTreeSet::new(),
             discarded: BTreeSet::new(),
             lost_entries: BTreeSet::new(),
             writes_asynchronously: BTreeMap::new(),
@@ -163,6 +166,7 @@ impl Oracle {
             }
         }
         self.before = mem::replace(&mut self.nodes, self.lab.nodes());
+        self.once_isolated.extend(self.nodes.iter().filter(|it| it.isolated).map(|it| it.id));
         self.replaced.clear();
         self.inputs.push(input.clone());
         self.requests.update(&self.lab, &self.events);

@@ -7,6 +7,13 @@ use narration::format::Depth;
 /// Each reason with a script that has it.
 const SCRIPTS: &[(Key, &str)] = &[
     (TOLD_MEMBERS_IN_LOG, "cluster bootstrap=true\nrun 200ms\ncrash 2\nrestart 2"),
+    (TOLD_WAL_WITHOUT_MEMBERS, "cluster nodes=1 bootstrap=true\ncrash 1\nrestart 1"),
+    (TOLD_NO_MEMBERS, "cluster nodes=1 bootstrap=true\ncrash 1\nrestart 1\nrun 1s"),
+    (
+        TOLD_GAVE_UP_FORWARDING_LOST,
+        "cluster\ncampaign 1\nrun until quiet\ncrash 1\nput 2 x=1\nrun 3s",
+    ),
+    (TOLD_RECONNECTED, "cluster nodes=2\nisolate 2\nlink 1->2 whole\nlink 2->1 whole"),
     (
         TOLD_SPLIT_VOTE_ABSENT,
         "cluster nodes=5 clock=off\nisolate 1\nisolate 2\ncampaign 3\ncampaign 4\nstabilize",

@@ -42,8 +42,8 @@ facts! { Term:
 
 facts! { Count:
     absent_count, all, all_new, all_old, attempts, bytes, count, denied, elapsed, entry_count, have,
-    have_new, have_old, late, limit, lost, more, needed_old, other_count, queued_count, rate,
-    rejections, remaining, run, skipped, timeout,
+    have_new, have_old, late, limit, lost, more, needed_old, other_count, position, queued_count,
+    rate, rejections, remaining, run, skipped, timeout,
 }
 
 facts! { Any:

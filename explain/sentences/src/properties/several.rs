@@ -70,6 +70,7 @@ const PLURALS: &[Plural] = &[
     plural(TOLD_FAILED_WHY, SEVERAL_FAILED_WHY, &[]),
     plural(TOLD_GAVE_UP, SEVERAL_GAVE_UP, &[node.any()]),
     unchanged(TOLD_GAVE_UP_LATE, &[]),
+    plural(TOLD_GAVE_UP_FORWARDING_LOST, SEVERAL_GAVE_UP_FORWARDING_LOST, &[from.any(), to.any()]),
     plural(TOLD_GAVE_UP_ABSENT, SEVERAL_GAVE_UP_ABSENT, &[]),
     plural(TOLD_GAVE_UP_UNKNOWN, SEVERAL_GAVE_UP_UNKNOWN, &[]),
     unchanged(TOLD_REQUEST_DOWN, &[node.any()]),

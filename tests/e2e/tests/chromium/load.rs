@@ -49,7 +49,7 @@ async fn a_crash_under_load_is_charted_survives_a_reload_and_is_compared() -> Re
     app.click("skip-ahead").await?;
     app.page.wait_for_text(FIGURES, "1 election").await?;
     app.page.wait_for_text("[data-name=skip-ahead]", "Skip").await?;
-    app.page.wait_for_text("[data-name=tab-panel]", "has crashed").await?;
+    app.page.wait_for_text("[data-name=tab-panel]", "crashed at step").await?;
     app.page.expect_accessible().await?;
     let figures = app.page.eval_on(FIGURES, "textContent").await?;
     app.page.reload().await?;

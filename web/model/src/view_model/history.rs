@@ -113,7 +113,7 @@ fn latest_periods(scene: Scene, history: &History) -> Vec<RowVm> {
             hue: None,
             tone: Tone::Bad,
             text: harm,
-            reason: Some(cause),
+            reason: cause,
             is_action: false,
             is_current: current == Some(number),
             is_later: false,

@@ -86,10 +86,13 @@ impl Fault {
         let names = |words: &[&str], node| {
             words.iter().any(|it| clause.contains(it)) && numbers(clause).contains(&node)
         };
-        let names_link =
-            |words, from, to| clause.contains(words) && clause.contains(&format!("n{from}→n{to}"));
+        let names_link = |words, from, to| {
+            let forms =
+                [format!("n{from}→n{to}"), format!("n{from}⇄n{to}"), format!("n{to}⇄n{from}")];
+            clause.contains(words) && forms.iter().any(|it| clause.contains(it))
+        };
         match self {
-            Fault::Crash(node) => names(&[" is down", " are down", "has crashed"], node),
+            Fault::Crash(node) => names(&[" is down", " are down", " crashed"], node),
             Fault::Pause(node) => names(&["paused"], node),
             Fault::Stall(node) => names(&["stalled"], node),
             Fault::Isolation(node) => names(&["isolated", "cut off"], node),
@@ -119,10 +122,11 @@ impl Harm {
 impl Start {
     /// Returns the start of a replay of the period that `run` is in.
     fn resembling(&self, run: &Timeline, cause: &str, named: &[Fault], client: NodeId) -> Self {
-        let leader = match cause.split_once("The leader n").or(cause.split_once("has made n")) {
-            Some((_, rest)) => numbers(rest)[0],
-            None => leader_at(run),
-        };
+        let leader =
+            match cause.split_once("The leader n").or(cause.split_once("no leader, because n")) {
+                Some((_, rest)) => numbers(rest)[0],
+                None => leader_at(run),
+            };
         let nodes = run.lab().node_summaries();
         // A node that is down shows the members on its disk, which can be older.
         let running = nodes.iter().filter(|it| it.up);
@@ -223,14 +227,23 @@ fn check(seed: u64) -> (usize, usize) {
     periods.retain(|(_, row)| row.times.is_some());
     let mut unexplained = 0;
     for (number, (_, row)) in periods.iter().enumerate() {
-        let cause = row.reason.as_deref().unwrap();
+        let cause = row.reason.as_deref().unwrap_or_default();
+        // Such a period points to a row, whose reason has its own oracle.
+        if cause.contains(" stepped down") {
+            continue;
+        }
         let write =
             history.measurements.writes.iter().find(|it| it.period == Some(number)).unwrap();
         let clauses = || {
-            cause.split(". ").flat_map(|it| it.split(", because ")).flat_map(|it| it.split(" and "))
+            let separators = [". ", ", because ", " at step ", " and "];
+            let states = ["down", "paused", "isolated", "stalled", "blocked"];
+            let text = states.iter().fold(cause.to_owned(), |text, it| {
+                text.replace(&format!("{it}, "), &format!("{it}\n"))
+            });
+            separators.iter().fold(text, |text, it| text.replace(it, "\n"))
         };
         let mut named = faults.clone();
-        named.retain(|fault| clauses().any(|it| fault.is_named_by(it)));
+        named.retain(|fault| clauses().lines().any(|it| fault.is_named_by(it)));
         let harm = Harm::of(cause);
         run.seek(run.summaries().partition_point(|it| it.at_ms <= write.sent_ms + 500));
         // This does not say which link to the leader is cut.

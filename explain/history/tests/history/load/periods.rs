@@ -1,7 +1,7 @@
 //! The cause of a bad period is the fault that has done the harm, whatever else has happened.
 
 use crate::{history, play, rows, runs_in, words};
-use ::history::RowKind;
+use ::history::periods::BadPeriod;
 use cluster::prng::Prng;
 use i18n::Locale;
 use narration::format::Depth;
@@ -39,13 +39,13 @@ const HARMS: [Harm; 19] = [
     harm('A', "link L->A delay=600ms", "slow messages on nL→nA"),
     harm('A', "link A->L loss=50%", "messages that are lost on nA→nL"),
     harm('L', "inflight=1 max-size-per-msg=0", "the full window of nL"),
-    harm('A', "crash L", "The leader nL has crashed"),
+    harm('A', "crash L", "no leader, because nL crashed"),
     harm('A', "pause L", "The leader nL cannot commit, because nL is paused."),
     harm('A', "stall-disk L on", "because the disk of nL is stalled."),
     harm(
         'L',
         "isolate C; run 3s; link C->L whole; link L->C whole",
-        "nC has returned with a later term",
+        "no leader, because nL stepped down",
     ),
     Harm {
         rules_out: "crash pause stall",
@@ -76,18 +76,35 @@ const HARMLESS: [&str; 7] = [
     "crash D",
 ];
 
-/// Returns the cause of each period, with the nodes to which the client has sent its writes.
-fn causes(script: &str) -> Vec<(String, Vec<u64>)> {
+#[derive(Debug, PartialEq)]
+struct Period {
+    cause: String,
+    /// The nodes to which the client has sent its writes.
+    nodes: Vec<u64>,
+    last_ms: u64,
+}
+
+fn causes(script: &str) -> Vec<Period> {
     let run = play(script);
-    let history = history(&run, Depth::Etcd);
-    let view = history.view(&run, Locale::EN, Depth::Etcd);
-    let rows = view.rows(0..history.rows_until(run.len()), run.len()).into_iter();
-    let reasons = rows.filter(|(_, it)| it.kind == RowKind::BadPeriod).map(|(_, it)| it.reason);
-    let with_nodes = |(number, reason): (usize, Option<String>)| {
-        let writes = history.measurements.writes.iter().filter(|it| it.period == Some(number));
-        (reason.unwrap(), writes.map(|it| it.node).collect())
+    let measurements = history(&run, Depth::Etcd).measurements;
+    let speaker = Speaker::new(run.lab(), Locale::EN, Depth::Etcd);
+    let period = |(number, period): (usize, &BadPeriod)| {
+        let writes = measurements.writes.iter().filter(|it| it.period == Some(number));
+        let cause = period.text(&speaker).cause.unwrap_or_default();
+        Period { cause, nodes: writes.map(|it| it.node).collect(), last_ms: period.sent.1 }
     };
-    reasons.enumerate().map(with_nodes).collect()
+    measurements.periods.all().enumerate().map(period).collect()
+}
+
+fn first_election_ms(script: &str, node: u64) -> u64 {
+    let mut run = play(script);
+    run.seek(0);
+    while run.position() < run.len() && run.step() {
+        if run.lab().cluster().unwrap().role(node) == Some(raft_core::StateType::Leader) {
+            return run.lab().now_ms();
+        }
+    }
+    u64::MAX
 }
 
 #[test]
@@ -121,15 +138,15 @@ fn a_period_names_the_harmful_fault_and_neither_of_two_harmless_ones() {
         let (found, expected) = (causes(&script(harm.fault)), with_ids(harm.cause));
         let bystander = with_ids("nD");
         // A fault on D is no longer harmless once D leads, or the client has moved there.
-        let election = with_ids("Electing nD");
-        let before_it_leads = found.split_inclusive(|it| it.0.contains(&election)).next();
-        let blames_bystander = |(cause, nodes): &(String, Vec<u64>)| {
-            !nodes.contains(&id('D'))
-                && cause.split("Electing").next().unwrap().contains(&bystander)
+        let led_since_ms = first_election_ms(&script(harm.fault), id('D'));
+        let blames_bystander = |it: &Period| {
+            it.last_ms + 500 < led_since_ms
+                && !it.nodes.contains(&id('D'))
+                && it.cause.split("A message from").next().unwrap().contains(&bystander)
         };
         assert!(
-            found.first().is_some_and(|it| it.0.contains(&expected))
-                && !before_it_leads.unwrap_or_default().iter().any(blames_bystander),
+            found.first().is_some_and(|it| it.cause.contains(&expected))
+                && !found.iter().any(blames_bystander),
             "{found:?} for\n{}",
             script(harm.fault)
         );
@@ -171,7 +188,7 @@ fn what_harms_no_client_has_a_row_and_a_reason_too() {
         95 Send 10 writes a second to n1
         96 n1 is asked to transfer leadership to n3
         117 1 write fails, and 7 are overdue [The leader drops proposals during the transfer to n3.]
-        243 The transfer to n3 times out [n3 was down.]
+        243 The transfer to n3 times out [n3 had not taken over within an election timeout.]
 
         1 Time out n1
         17 n1 becomes the leader in term 1
@@ -194,7 +211,7 @@ fn elections_that_are_quicker_than_their_votes_are_a_cause_and_are_counted() {
     let script = "cluster nodes=5 seed=1 tick=30ms delay=100ms..300ms\nrun until leader max=60s\nload 5/s\nrun 10s";
     let found = causes(script);
     assert!(
-        found.iter().any(|it| it.0.contains("time out before their votes arrive")),
+        found.iter().any(|it| it.cause.contains("times out before its votes arrive")),
         "{found:?}"
     );
     assert!(history(&play(script), Depth::Etcd).measurements.figures((0, u64::MAX)).elections > 1);

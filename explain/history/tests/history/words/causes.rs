@@ -4,16 +4,17 @@
 use super::copies::happened;
 use super::pattern::{self, Rules, Said};
 use super::record::{Step, is_majority};
-use cluster::event::Event::{Network, Node};
-use cluster::event::{NetworkEvent, NodeEvent};
+use cluster::event::Event::Network;
+use cluster::event::NetworkEvent;
 use cluster::view::NodeView;
-use raft_core::NodeId;
-use raft_core::StateType::{Candidate, Leader, PreCandidate};
+use raft_core::MessageType::{MsgProp, MsgVote, MsgVoteResp};
+use raft_core::StateType::{Candidate, Leader};
+use raft_core::{ConfState, NodeId};
 
 /// The longest fsync and the longest delay with the default settings.
 const USUAL_FSYNC_MS: u64 = 15;
 const USUAL_DELAY_MS: u64 = 60;
-/// For this long after an election, writes can still suffer from it.
+/// For this long after a message is lost, writes can still suffer from that.
 const AFTERMATH_MS: u64 = 1_000;
 
 #[rustfmt::skip]
@@ -28,11 +29,11 @@ pub(super) const RULES: Rules = &[
     ("The commit does not need {n}’s copy, but the client sends to {n}", |s| {
         s.is_client() && s.node(0) == s.node(1) && s.was(|it| it.nodes.iter().any(|leader| {
             let mut helpers = it.helpers(leader.id, &it.all_faults());
-            helpers.retain(|id| *id != s.node(0));
+            let is_lossy = |id: &NodeId| it.cluster.links().iter().any(|link| link.loss > 0 && (link.from, link.to) == (leader.id, *id));
+            helpers.retain(|id| *id != s.node(0) && !is_lossy(id));
             leader.role == Leader && is_majority(&leader.config, &helpers)
         }))
     }),
-    ("A leader has a quorum, and the delay has no single cause", |s| s.was(|it| it.can_commit())),
 
     ("The client’s node, {n}, has crashed", |s| s.is_client() && s.was(|it| !it.node(s.node(0)).up)),
     ("The client’s node, {n}, is paused", |s| s.is_client() && s.was(|it| it.node(s.node(0)).paused)),
@@ -40,37 +41,42 @@ pub(super) const RULES: Rules = &[
         !it.delivers(leader.id, s.node(0)) || !it.delivers(s.node(0), leader.id)
     })),
     ("The client’s node, {n}, is not a member", |s| s.is_client() && s.was_with_leader(|_, leader| !is_member(s.node(0), leader))),
+    ("The client’s node, {n}, still acts as the leader of a earlier term", |s| {
+        s.is_client() && s.was_with_leader(|it, leader| it.leads(s.node(0)) && it.node(s.node(0)).term < leader.term)
+    }),
     ("The client’s node, {n}, does not know the leader", |s| {
         s.is_client() && s.was_with_leader(|it, leader| it.node(s.node(0)).lead != leader.id)
     }),
     ("The client’s node, {n}, does not forward proposal", |s| s.is_client() && s.now().cluster.config().disable_proposal_forwarding),
 
-    ("There is no leader", |s| s.has_lasted_at(|at| s.run.newest_leader(at).is_none())),
-    ("The leader {n} has crashed", |s| s.is_deposed(s.node(0), |it| !it.node(s.node(0)).up)),
-    ("The leader {n} has stepped down", |s| s.is_deposed(s.node(0), |it| it.node(s.node(0)).up)),
+    ("There is no leader", |s| (s.since..=s.at).any(|at| s.run.newest_leader(at).is_none())),
+    ("Writes find no leader, because {n} crashed at step {#}", |s| s.has_no_leader_since(false)),
+    ("Writes find no leader, because {n} stepped down at step {#}", |s| s.has_no_leader_since(true)),
     ("The leader {n} has been removed, so no write gets past it", |s| {
-        s.has_lasted(|it| it.leads(s.node(0)) && !is_member(s.node(0), it.node(s.node(0))))
+        s.was(|it| it.leads(s.node(0)) && !is_member(s.node(0), it.node(s.node(0))))
     }),
-    ("The leader {n} cannot commit, because {t}", |s| s.has_lasted(|it| {
-        it.leads(s.node(0)) && s.faults(it).is_some_and(|faults| it.is_least(&faults, |some| !it.has_quorum_despite(s.node(0), some)))
+    ("The leader {n} cannot commit, because {t}", |s| s.was(|it| {
+        it.leads(s.node(0)) && s.faults(it).is_some_and(|faults| it.is_least(&faults, |some| !it.has_quorum_despite(s.node(0), &it.node(s.node(0)).config, some)))
     })),
-    ("No node can reach a quorum, because {t}", |s| s.has_lasted(|it| {
-        let blocks_all = |some: &[Fault]| it.nodes.iter().all(|node| it.is_removed(node) || !it.has_quorum_despite(node.id, some));
+    ("No node can reach a quorum, because {t}", |s| s.was(|it| {
+        let blocks_all = |some: &[Fault]| it.nodes.iter().all(|node| !it.could_lead(node, some));
         s.faults(it).is_some_and(|faults| it.is_least(&faults, blocks_all))
     })),
     ("The leader drops proposal during the transfer to {n}", |s| {
-        s.has_lasted(|it| it.nodes.iter().any(|node| node.lead_transferee == s.node(0)))
+        s.was(|it| it.nodes.iter().any(|node| node.lead_transferee == s.node(0)))
     }),
-    ("{n} has timed out, and its later term has made {n} step down", |s| s.has_later_term()),
-    ("{n} has returned with a later term, which has made {n} step down", |s| s.has_later_term()),
-    ("{n} has heard no heartbeat, because {t}", |s| s.has_lasted(|it| {
-        s.faults(it).is_some() && it.nodes.iter().any(|leader| !it.delivers(leader.id, s.node(0)))
-    })),
-    ("Elections time out before its votes arrive", |s| {
-        s.whole_future().events().any(|it| matches!(it, Node(NodeEvent::RoleChanged { from: Candidate, to: Candidate | PreCandidate, .. })))
+];
+
+/// The sentences that need to hold for only one write of a period.
+#[rustfmt::skip]
+pub(super) const REMARKS: Rules = &[
+    ("A candidate times out before its votes arrive", |s| s.was(|step| step.cluster.messages().iter().any(|it| {
+        let candidate = step.nodes.iter().find(|node| node.id == if it.kind == MsgVote { it.from } else { it.to });
+        [MsgVote, MsgVoteResp].contains(&it.kind) && candidate.is_some_and(|node| node.role == Candidate && node.term > it.term)
+    }))),
+    ("Writes that a follower forwards to {n} is lost", |s| {
+        happened!(s, Network(NetworkEvent::Lost { message, .. }) if (message.kind, message.to) == (MsgProp, s.node(0)))
     }),
-    ("Electing {n} takes {#}.{#} s", |s| s.elects()),
-    ("After that, electing {n} takes {#}.{#} s", |s| s.elects()),
 ];
 
 #[rustfmt::skip]
@@ -107,7 +113,7 @@ pub(super) enum Fault {
     Partition,
 }
 
-/// Reads a list such as `n1 is down and n2→n3 is blocked`, in the singular.
+/// Reads a list such as `n1 is down, n2 is paused and n2→n3 is blocked`, in the singular.
 fn faults(text: &str) -> Option<Vec<Fault>> {
     let of_clause = |clause: &str| {
         let (subject, state) = clause.split_once(" is ")?;
@@ -126,16 +132,21 @@ fn faults(text: &str) -> Option<Vec<Fault>> {
             _ => None,
         }
     };
+    let states = ["down", "paused", "isolated", "stalled", "blocked", "partitioned"];
+    let text = states
+        .iter()
+        .fold(text.to_owned(), |text, it| text.replace(&format!("{it}, "), &format!("{it} and ")));
     Some(text.split(" and ").map(of_clause).collect::<Option<Vec<_>>>()?.concat())
 }
 
-/// Reads `n1→n2, n3→n1`.
+/// Reads `n1→n2, n1⇄n3`.
 fn links(text: &str) -> Option<Vec<(NodeId, NodeId)>> {
-    let ends = |link: &str| {
-        let (from, to) = link.strip_prefix('n')?.split_once("→n")?;
-        Some((from.parse().ok()?, to.parse().ok()?))
+    let directions = |link: &str| {
+        let (from, to) = link.split_once(['→', '⇄'])?;
+        let [from, to] = [pattern::nodes(from)?[0], pattern::nodes(to)?[0]];
+        Some(if link.contains('⇄') { vec![(from, to), (to, from)] } else { vec![(from, to)] })
     };
-    text.split(", ").map(ends).collect()
+    Some(text.split(", ").map(directions).collect::<Option<Vec<_>>>()?.concat())
 }
 
 fn is_member(id: NodeId, leader: &NodeView) -> bool {
@@ -148,19 +159,14 @@ impl Step {
         self.node(id).role == Leader
     }
 
-    /// With an append thread, a leader does not need its own disk.
-    fn can_commit(&self) -> bool {
-        let leader = self.nodes.iter().filter(|it| it.role == Leader).max_by_key(|it| it.term);
-        leader.is_some_and(|it| {
-            is_member(it.id, it) && self.has_quorum_despite(it.id, &self.all_faults())
-        })
-    }
-
-    /// Returns whether a node lacks the entries after which the most advanced node has removed it.
-    fn is_removed(&self, node: &NodeView) -> bool {
-        let latest = self.nodes.iter().map(|it| it.log.applied).max();
-        let mut advanced = self.nodes.iter().filter(|it| Some(it.log.applied) == latest);
-        Some(node.log.last) < latest && advanced.all(|it| !is_member(node.id, it))
+    /// A node that lacks entries which another has applied is judged by that one's configuration.
+    fn could_lead(&self, node: &NodeView, faults: &[Fault]) -> bool {
+        let ahead = self.nodes.iter().filter(|it| it.log.applied > node.log.last);
+        let Some(config) = ahead.max_by_key(|it| it.log.applied).map(|it| &it.config) else {
+            return self.has_quorum_despite(node.id, &node.config, faults);
+        };
+        config.voters.iter().chain(&config.voters_outgoing).any(|id| *id == node.id)
+            && self.has_quorum_despite(node.id, config, faults)
     }
 
     fn is_isolated(&self, id: NodeId) -> bool {
@@ -211,7 +217,7 @@ impl Step {
         })
     }
 
-    fn has_quorum_despite(&self, id: NodeId, faults: &[Fault]) -> bool {
+    fn has_quorum_despite(&self, id: NodeId, config: &ConfState, faults: &[Fault]) -> bool {
         let node = self.node(id);
         let helpers = self.helpers(id, faults);
         let stops = |it: &Fault| match *it {
@@ -219,7 +225,7 @@ impl Step {
             Fault::Stalled(own) => own == id && !(node.role == Leader && node.host.is_async()),
             _ => false,
         };
-        !faults.iter().any(stops) && is_majority(&node.config, &helpers)
+        !faults.iter().any(stops) && is_majority(config, &helpers)
     }
 
     /// Returns whether `faults` do some harm, but not without any one of them.
@@ -235,10 +241,6 @@ impl<'a> Said<'a> {
         Said { since: (0..self.at).rfind(is_earlier).unwrap_or(0), ..self.clone() }
     }
 
-    fn whole_future(&self) -> Self {
-        Said { since: 0, at: self.run.steps.len() - 1, ..self.clone() }
-    }
-
     /// A write can fail in the step that changes the state, so the state before it counts too.
     fn was(&self, test: impl Fn(&Step) -> bool) -> bool {
         let steps = &self.run.steps[self.since.max(1) - 1..=self.at];
@@ -251,71 +253,19 @@ impl<'a> Said<'a> {
         self.was(|step| step.nodes.iter().any(|it| it.role == Leader && test(step, it)))
     }
 
-    /// Returns whether `test` holds during the steps, or did so before the election that they
-    /// suffer from. It is out of date once a leader has worked for a while, or a quorum is lost.
-    fn has_lasted_at(&self, test: impl Fn(usize) -> bool) -> bool {
-        for (at, step) in self.run.steps[..=self.at].iter().enumerate().rev() {
-            if self.nodes.concat().iter().any(|id| *id as usize > step.nodes.len()) {
-                break;
-            }
-            if test(at) {
-                return true;
-            }
-            let is_long_ago =
-                self.run.ms(at + 1.min(self.at - at)) + AFTERMATH_MS < self.run.ms(self.since);
-            let faults = || step.all_faults();
-            let can_elect =
-                || step.nodes.iter().any(|it| step.has_quorum_despite(it.id, &faults()));
-            if is_long_ago && (!can_elect() || step.can_commit() && !self.run.has_rival(at)) {
-                break;
-            }
-        }
-        false
-    }
-
-    fn has_lasted(&self, test: impl Fn(&Step) -> bool) -> bool {
-        self.has_lasted_at(|at| test(&self.run.steps[at]))
-    }
-
-    /// Returns whether a node has stopped being the leader in a step that satisfies `test`.
-    fn is_deposed(&self, id: NodeId, test: impl Fn(&Step) -> bool) -> bool {
-        self.has_lasted_at(|at| {
-            let step = &self.run.steps[at];
-            at > 0
-                && self.run.steps[at - 1].nodes_where(|it| it.role == Leader).contains(&id)
-                && !step.leads(id)
-                && test(step)
-        })
-    }
-
-    fn has_later_term(&self) -> bool {
-        self.has_lasted_at(|at| {
-            let before = &self.run.steps[at.max(1) - 1];
-            let leader = before.nodes.iter().find(|it| it.id == self.node(1) && it.role == Leader);
-            leader.is_some_and(|it| it.term < self.run.steps[at].node(self.node(0)).term)
-        })
-    }
-
-    /// The election can end after the period. It starts with an action, or a change of a role or of
-    /// the members.
-    fn elects(&self) -> bool {
-        let took_ms = self.numbers[0] * 1_000 + self.numbers[1] * 100;
-        let steps = || self.run.steps.iter().enumerate().skip(1);
-        let changes = |(at, step): &(usize, &Step)| {
-            let state = |it: &NodeView| (it.role, it.term, it.up, it.config.clone());
-            !step.input.is_passing_time()
-                || !self.run.steps[at - 1].nodes.iter().map(state).eq(step.nodes.iter().map(state))
-        };
-        let mut ends = steps().filter(changes).filter(|it| {
-            it.1.able_leader().map(|it| it.id) == Some(self.node(0))
-                || it.1.can_commit()
-                    && it.1.nodes_where(|it| it.role == Leader).contains(&self.node(0))
-        });
-        ends.any(|(end, _)| {
-            let mut starts = steps().take(end).filter(changes);
-            starts
-                .any(|(start, _)| (self.run.ms(start) + took_ms).abs_diff(self.run.ms(end)) <= 100)
-        })
+    /// Returns whether a leader has left in the step that is named, and no other has been elected
+    /// between there and the first of the steps.
+    fn has_no_leader_since(&self, is_up: bool) -> bool {
+        let (id, left) = (self.node(0), self.numbers[0] as usize);
+        let [before, after] = [left - 1, left].map(|at| &self.run.steps[at]);
+        // A node that resumes can be elected and step down in one step.
+        let has_led = before.leads(id) || before.node(id).paused;
+        let is_leaderless = |at: usize| self.run.newest_leader(at).is_none();
+        has_led
+            && !after.leads(id)
+            && after.node(id).up == is_up
+            && left <= self.at
+            && (left..=self.since.max(left)).all(is_leaderless)
     }
 
     fn is_client(&self) -> bool {

@@ -2,7 +2,6 @@
 
 use super::copies::happened;
 use super::pattern::{self, Said};
-use super::record::Step;
 use cluster::event::Event::{self, Client, Lab, Log, Machine, Network, Node};
 use cluster::event::{
     ClientEvent, LabEvent, LogEvent, MachineEvent, NetworkEvent, NodeEvent, RetryReason,
@@ -10,7 +9,7 @@ use cluster::event::{
 };
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
 use cluster::kv::Reply;
-use cluster::view::{HostStage, MessageView, NodeView};
+use cluster::view::{HostStage, NodeView};
 use narration::format::Depth;
 use narration::i18n::Locale;
 use raft_core::StateType::{Follower, Leader, PreCandidate};
@@ -32,26 +31,47 @@ pub(super) fn quoted(value: Option<&str>) -> String {
     format!("“{}”", value.unwrap_or("not found"))
 }
 
-pub(super) fn is_on_way_of(message: &MessageView, append: &MessageView) -> bool {
-    let way = |it: &MessageView| (it.kind, it.from, it.to, it.term);
-    way(message) == way(append) && message.entries.is_some()
-}
-
-pub(super) fn is_earlier_append(message: &MessageView, append: &MessageView) -> bool {
-    is_on_way_of(message, append) && message.sent_ms <= append.sent_ms
-}
-
 impl Said<'_> {
-    /// Returns whether a node that catches up in the last step has rejected an append for which
-    /// `test` holds. That gets the steps up to the rejection.
-    pub(super) fn has_rejected_after(&self, test: fn(&[Step], &MessageView) -> bool) -> bool {
-        (1..self.at).any(|at| {
-            let events = self.run.events(at);
-            matches!(events.first(), Some(Network(NetworkEvent::Delivered { message }))
-                if events.iter().any(|it| matches!(it, Log(LogEvent::AppRejected { .. })))
-                    && self.gains_entries(message.to)
-                    && test(&self.run.steps[..=at], message))
+    /// Returns whether the sentence's node has rejected an append that checked the first number as
+    /// its index. The further numbers are its own term there and the leader's, if it had the entry.
+    pub(super) fn has_rejected(&self) -> bool {
+        let (id, index) = (self.node(0), self.numbers[0]);
+        (1..=self.at).any(|at| {
+            self.run.events(at).iter().any(|event| {
+                let Log(LogEvent::AppRejected {
+                    follower,
+                    index: checked,
+                    leader_term,
+                    follower_term,
+                    ..
+                }) = *event
+                else {
+                    return false;
+                };
+                // A node that resumes can change its log within the step.
+                let own = match self.run.steps[at].input {
+                    Input::Node(_, NodeInput::Resume) => follower_term,
+                    _ => self.run.steps[at - 1].cluster.entry(id, index).map(|it| it.term),
+                };
+                (follower, checked) == (id, index)
+                    && own.map_or(Vec::new(), |own| vec![own, leader_term]) == self.numbers[1..]
+            })
         })
+    }
+
+    /// Counts the pairs of nodes between which the steps have cut a direction, or else restored
+    /// one.
+    pub(super) fn changes_links(&self, is_cut: bool, count: u64) -> bool {
+        let pairs = self.events().filter_map(|event| match *event {
+            Network(NetworkEvent::LinkCut { from, to }) if is_cut => {
+                Some(BTreeSet::from([from, to]))
+            }
+            Network(NetworkEvent::LinkRestored { from, to }) if !is_cut => {
+                Some(BTreeSet::from([from, to]))
+            }
+            _ => None,
+        });
+        self.takes_no_time() && BTreeSet::from_iter(pairs).len() as u64 == count
     }
 
     /// Returns whether the steps have this action on exactly the nodes in the sentence.
@@ -320,14 +340,17 @@ impl Said<'_> {
         is_level && node.log.machine >= node.log.snapshot.0
     }
 
-    /// Counts a node's rejections since its last repair, or since it was the leader itself.
-    fn rejections_before(&self, id: NodeId) -> u64 {
+    /// Returns the step after a node's previous repair, or after it was elected itself.
+    pub(super) fn repair_start(&self, id: NodeId) -> usize {
         let was_level = |at: &usize| {
             let is_elected = |it: &Event| matches!(it, Node(NodeEvent::RoleChanged { node, to: Leader, .. }) if *node == id);
             self.run.events(*at).iter().any(is_elected) || self.at(*at).ends_repair(id)
         };
-        let since = (0..self.at).rfind(was_level).map_or(0, |it| it + 1);
-        let events = Said { since, ..self.clone() }.events();
+        (0..self.at).rfind(was_level).map_or(0, |it| it + 1)
+    }
+
+    fn rejections_before(&self, id: NodeId) -> u64 {
+        let events = Said { since: self.repair_start(id), ..self.clone() }.events();
         events
             .filter(
                 |it| matches!(it, Log(LogEvent::AppRejected { follower, .. }) if *follower == id),
@@ -359,22 +382,30 @@ impl Said<'_> {
         (0..=self.at).flat_map(of_step).collect()
     }
 
-    /// Returns whether the node had the previous snapshot when the last step sent it another.
-    pub(super) fn had_previous_snapshot(&self, node: NodeId) -> Option<bool> {
-        let leader = self.now().nodes.iter().find_map(|it| {
-            Some(self.snapshots(it.id, node))
-                .filter(|it| it.last().is_some_and(|it| it.0 == self.at))
-        })?;
-        let [.., (_, previous), _] = leader[..] else { return None };
-        Some(self.now().node(node).log.committed >= previous)
+    /// Returns the index of the snapshot before the one that the last step has sent to a node.
+    pub(super) fn previous_snapshot(&self, node: NodeId) -> Option<u64> {
+        self.now().nodes.iter().find_map(|leader| match self.snapshots(leader.id, node)[..] {
+            [.., (_, previous), (at, _)] if at == self.at => Some(previous),
+            _ => None,
+        })
+    }
+
+    /// Returns whether the transport's latest report about a snapshot to a node was a failure.
+    pub(super) fn has_lost_snapshot(&self, id: NodeId) -> bool {
+        let mut events = self.run.steps[..=self.at].iter().flat_map(|it| &it.events).rev();
+        let arrived = events.find_map(|event| match *event {
+            Node(NodeEvent::SnapshotReported { peer, arrived, .. }) if peer == id => Some(arrived),
+            _ => None,
+        });
+        arrived == Some(false)
     }
 
     /// Reads the lists of nodes in the description of the latest configuration.
-    pub(super) fn has_new_config(&self) -> bool {
+    pub(super) fn has_new_config(&self, is_joint: bool) -> bool {
         let named =
             Vec::from_iter(self.texts[0].split([' ', ',']).filter_map(pattern::nodes).flatten());
         happened!(self, Log(LogEvent::ConfChanged { config, .. })
-            if named == [&config.voters[..], &config.voters_outgoing, &config.learners].concat())
+            if config.voters_outgoing.is_empty() != is_joint && named == [&config.voters[..], &config.voters_outgoing, &config.learners].concat())
     }
 
     pub(super) fn answers_read(&self, is_stale: bool) -> bool {
@@ -415,17 +446,5 @@ impl Said<'_> {
             let name = narration::invariant_key(violation.invariant).map(|key| Locale::EN.get(key));
             pattern::singular(name.as_deref().unwrap_or(violation.invariant)) == self.texts[0]
         })
-    }
-
-    /// Returns whether the first append that a follower rejects follows its heartbeat response.
-    pub(super) fn is_prompted(&self, leader_id: NodeId, id: NodeId) -> bool {
-        let mut events = self.events();
-        events.any(|it| *it == Log(LogEvent::Resumed { leader: leader_id, follower: id }))
-            && events.any(|it| matches!(it, Network(NetworkEvent::Sent { message }) if (message.from, message.to) == (leader_id, id)))
-            && events.any(|it| matches!(it, Log(LogEvent::AppRejected { follower, .. }) if *follower == id))
-            && events.any(|it| {
-                matches!(it, Log(LogEvent::RejectHandled { follower, next_before, next_after, .. })
-                    if *follower == id && next_after < next_before)
-            })
     }
 }

@@ -1,5 +1,5 @@
 //! Reads the row of a bad period. Its harm must be that of its writes, and each sentence of its
-//! cause must hold for each of them.
+//! cause must hold for each of them. The reason for a step down must be that of the narration.
 
 use super::Reader;
 use super::causes;
@@ -35,10 +35,19 @@ impl<'a> Reader<'a> {
         if pattern::singular(&row.text) != harm {
             self.fault(format!("false: {:?}, instead of {harm:?}", row.text));
         }
-        for (name, write, harmed_at) in writes {
-            for sentence in pattern::sentences(row.reason.as_ref().unwrap()) {
-                let steps = (write.attempts[0].0, harmed_at);
-                self.judge(&[causes::RULES], sentence, steps, std::slice::from_ref(name));
+        let cause = row.reason.as_deref().unwrap_or_default();
+        let whole = (row.target, writes.iter().map(|it| it.2).max().unwrap());
+        if let Some(told) = Said::new(self.record, 0, whole.1, &[]).contradiction_of_period(cause) {
+            self.fault(format!("{cause:?} is not the narration of {told}"));
+        }
+        for sentence in pattern::sentences(cause) {
+            if pattern::has_rule(causes::REMARKS, sentence, self.record) {
+                self.judge(&[causes::REMARKS], sentence, whole, &[]);
+            } else if !pattern::has_rule(super::rows::REASONS, sentence, self.record) {
+                for (name, write, harmed_at) in &writes {
+                    let steps = (write.attempts[0].0, *harmed_at);
+                    self.judge(&[causes::RULES], sentence, steps, std::slice::from_ref(name));
+                }
             }
         }
     }
@@ -72,6 +81,7 @@ impl<'a> Reader<'a> {
 /// Returns whether a sentence about a cause has held within the last `ms` before a step.
 pub(crate) fn has_held(record: &super::Record, sentence: &str, at: usize, ms: u64) -> bool {
     let context = Said::new(record, at, at, &[]).looking_back(ms);
-    let found = pattern::find(&[causes::RULES], sentence.trim_end_matches('.'), &context);
+    let found =
+        pattern::find(&[causes::RULES, causes::REMARKS], sentence.trim_end_matches('.'), &context);
     found.is_some_and(|(_, check, said)| check(&said))
 }

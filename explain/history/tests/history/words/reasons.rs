@@ -7,7 +7,7 @@ use super::record::Step;
 use cluster::event::Event::{Client, Log, Machine, Node};
 use cluster::event::{ClientEvent, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::input::{Input, NodeInput};
-use raft_core::{ConfChangeRefusal, RaftEvent, StateType};
+use raft_core::{ConfChangeRefusal, MessageType, RaftEvent, StateType};
 use std::collections::BTreeSet;
 
 #[rustfmt::skip]
@@ -57,6 +57,10 @@ pub(super) const RULES: Rules = &[
     })),
     ("Its last copy was in a message that was lost", |s| s.is_lost_in_message()),
     ("Its last copy was in message that was lost", |s| s.is_lost_in_message()),
+    ("{n} forwarded it to {n}, but the message was lost", |s| s.ends(|step, name| {
+        step.has_message(name, |it| matches!(it, NetworkEvent::Lost { message, .. }
+            if (message.kind, message.from, message.to) == (MessageType::MsgProp, s.node(0), s.node(1))))
+    })),
     ("{n} did not accept the last message that carried it", |s| s.ends(|step, name| {
         step.has_message(name, |it| matches!(it, NetworkEvent::Delivered { message } if message.to == s.node(0)))
     })),
@@ -117,7 +121,8 @@ pub(super) const RULES: Rules = &[
     ("The state machine remembers only the last 256 requests, so it ignores a older one", |s| s.each(|it| s.is_outside_window(it))),
     ("The committed value was {t}", |s| happened!(s, Client(ClientEvent::RequestAnswered { stale: Some(stale), .. })
         if quoted(stale.newest.as_deref()) == s.texts[0])),
-    ("Its heartbeat response made {n} send again, {n} rejected that, and {t} went back", |s| s.is_prompted(s.node(0), s.node(1))),
+    ("The check failed: {n}’s entry {#} had term {#}, not {#}", |s| s.has_rejected()),
+    ("{n} lacked entry {#}, which the append checked", |s| s.has_rejected()),
 ];
 
 impl Said<'_> {
@@ -182,7 +187,7 @@ impl Said<'_> {
             return false;
         };
         let rows = &self.run.steps[first.step].node(first.node).progress;
-        let is_append = |it: &NetworkEvent| matches!(it, NetworkEvent::Sent { message } if message.kind == raft_core::MessageType::MsgApp);
+        let is_append = |it: &NetworkEvent| matches!(it, NetworkEvent::Sent { message } if message.kind == MessageType::MsgApp);
         first.node == self.node(0)
             && rows.iter().all(|row| row.follower == first.node || row.inflights.full)
             && !self.steps().iter().any(|step| step.has_message(name, is_append))

@@ -312,15 +312,6 @@ impl Record {
         })
     }
 
-    /// Returns whether a node that can respond to the newest leader is in a later term.
-    pub(super) fn has_rival(&self, at: usize) -> bool {
-        let step = &self.steps[at];
-        self.newest_leader(at).is_none_or(|leader| {
-            let responds = |it: &NodeView| it.up && !it.paused && step.delivers(it.id, leader.id);
-            step.nodes.iter().any(|it| it.term > leader.term && responds(it))
-        })
-    }
-
     pub(super) fn ms(&self, step: usize) -> u64 {
         self.steps[step].cluster.now_ms()
     }

@@ -59,7 +59,12 @@ pub(super) const RULES: Rules = &[
     ("A {t} timed out", |s| s.with_article().gives_up_read(UnknownReason::TimedOut)),
     ("{t} got no response, because {n} had crashed", |s| s.gives_up_read(UnknownReason::Crashed)),
     ("{n} dropped a {t}", |s| s.with_article().drops_read()),
-    ("The new configuration has {t}", |s| s.has_new_config()),
+    ("The new configuration has {t}", |s| s.has_new_config(false)),
+    ("The new configuration is joint, with {t}", |s| s.has_new_config(true)),
+    ("{n} is still the leader, but it appends no write, because it is no longer a member", |s| {
+        let node = s.now().node(s.node(0));
+        node.role == Leader && node.progress.iter().all(|it| it.follower != node.id)
+    }),
 
     ("{n} is the new leader, in term {#}", |s| s.earlier_leader().is_some_and(|it| it != s.node(0))),
     ("{n} is the leader again, in term {#}", |s| s.earlier_leader() == Some(s.node(0))),

@@ -1,7 +1,7 @@
 //! The rules for rows. The steps of a row lead from its first member to its last.
 
 use super::copies::happened;
-use super::facts::{is_earlier_append, is_on_way_of, is_read};
+use super::facts::is_read;
 use super::pattern::{self, Rules};
 use cluster::event::Event::{self, Client, Lab, Log, Machine, Network, Node};
 use cluster::event::{
@@ -52,25 +52,20 @@ pub(super) const RULES: Rules = &[
     }),
     ("The link from {n} to {n} has new settings: {t}", |s| s.sets_link(Some((s.node(0), s.node(1))))),
     ("All links has new settings: {t}", |s| s.sets_link(None)),
-    ("Cut {#} links", |s| {
-        let cut = s.events().filter(|it| matches!(it, Network(NetworkEvent::LinkCut { .. })));
-        s.takes_no_time() && cut.count() as u64 == s.numbers[0]
-    }),
-    ("Restore {#} links", |s| {
-        let restored = s.events().filter(|it| matches!(it, Network(NetworkEvent::LinkRestored { .. })));
-        s.takes_no_time() && restored.count() as u64 == s.numbers[0]
-    }),
+    ("Cut 1 link", |s| s.changes_links(true, 1)),
+    ("Cut {#} links", |s| s.changes_links(true, s.numbers[0])),
+    ("Restore 1 link", |s| s.changes_links(false, 1)),
+    ("Restore {#} links", |s| s.changes_links(false, s.numbers[0])),
     ("Reconnect {n}", |s| {
         let node = s.node(0);
         let is_own = |it: &Event| match it {
             Network(NetworkEvent::LinkRestored { from, to }) => *from == node || *to == node,
             _ => true,
         };
-        let cuts = s.now().cluster.cuts();
-        let is_linked = |other| other != node && !cuts.contains(&(node, other)) && !cuts.contains(&(other, node));
-        let peers = (1..=s.now().cluster.node_count()).filter(|it| is_linked(*it)).count();
-        // Two steps for each peer leave no link that can have been up before.
-        s.takes_no_time() && s.events().all(is_own) && peers > 0 && s.steps().len() == 2 * peers
+        let isolated = s.now().nodes_where(|it| it.isolated);
+        let is_left = |(a, b): &(u64, u64)| [*a, *b].contains(&node) && !isolated.contains(a) && !isolated.contains(b);
+        let was_isolated = s.run.steps[..s.at].iter().any(|it| it.nodes_where(|it| it.isolated).contains(&node));
+        s.takes_no_time() && s.events().all(is_own) && was_isolated && !s.now().cluster.cuts().iter().any(is_left)
     }),
     ("Drop {#} message", |s| {
         let drops = s.steps().iter().filter(|it| matches!(it.input, Input::Message(_, MessageInput::Drop)));
@@ -164,16 +159,18 @@ pub(super) const RULES: Rules = &[
     ("{n} discards entry {t}", |s| s.discards_entries()),
     ("{n} has every committed entry", |s| s.keeps_up(0)),
     ("{n} has every committed entry, after {#} rejection", |s| s.keeps_up(s.numbers[0])),
+    ("{n} has every committed entry, after {#} rejection in total", |s| s.keeps_up(s.numbers[0])),
     ("{n} falls behind", |s| s.falls_behind()),
-    ("{n} sends another snapshot to {n}", |s| s.since == s.at && s.had_previous_snapshot(s.node(1)).is_some()),
-    ("{n} sends more snapshots to {n}", |s| s.since < s.at && s.had_previous_snapshot(s.node(1)).is_some()),
+    ("{n} sends another snapshot to {n}", |s| s.since == s.at && s.previous_snapshot(s.node(1)).is_some()),
+    ("{n} sends more snapshots to {n}", |s| s.since < s.at && s.previous_snapshot(s.node(1)).is_some()),
     ("{n} catches up", |s| s.catches_up(0)),
     ("{n} catches up after {#} rejection", |s| s.catches_up(s.numbers[0])),
     ("{n} installs the snapshot at index {#} (term {#}), which replaces its log", |s| {
         happened!(s, Log(LogEvent::SnapshotInstalled { node, index, term })
             if *node == s.node(0) && [*index, *term] == s.numbers[..])
     }),
-    ("The new configuration has {t}", |s| s.has_new_config()),
+    ("The new configuration has {t}", |s| s.has_new_config(false)),
+    ("The new configuration is joint, with {t}", |s| s.has_new_config(true)),
 
     // Reads and alarms.
     ("The response to {t} is stale: {t}", |s| s.answers_read(true)),
@@ -190,13 +187,7 @@ pub(super) const RULES: Rules = &[
 /// The reasons that are about the steps of their row.
 #[rustfmt::skip]
 pub(super) const REASONS: Rules = &[
-    ("A append had overtaken a earlier one", |s| s.has_rejected_after(|past, append| {
-        past.last().unwrap().cluster.messages().iter().any(|it| is_earlier_append(it, append))
-    })),
-    ("A earlier append had not arrived", |s| s.has_rejected_after(|past, append| {
-        let mut events = past.iter().flat_map(|it| &it.events);
-        events.any(|it| matches!(it, Network(NetworkEvent::Lost { message, .. }) if is_on_way_of(message, append)))
-    })),
+    ("It was no longer a voter", |s| s.deposed().any(|old| !s.now().node(old.id).config.voters.contains(&old.id))),
     ("A message from {n} had the later term {#}", |s| s.deposed().any(|old| {
         let inbox = &s.run.steps[s.at - 1].cluster.nodes()[old.id as usize - 1].host.inbox;
         let delivered = s.events().filter_map(|it| match it {
@@ -205,13 +196,11 @@ pub(super) const REASONS: Rules = &[
         });
         old.term < s.numbers[0] && delivered.chain(inbox).any(|it| (it.from, it.to, it.term) == (s.node(0), old.id, s.numbers[0]))
     })),
-    ("The previous snapshot had not reached {n}", |s| s.had_previous_snapshot(s.node(0)) == Some(false)),
+    ("The previous snapshot had not reached {n}", |s| s.has_lost_snapshot(s.node(0))),
     ("{n} had compacted the next entry while the previous snapshot was on its way, so {n} needs another snapshot", |s| {
-        s.had_previous_snapshot(s.node(1)) == Some(true)
-            && s.snapshots(s.node(0), s.node(1)).iter().rev().nth(1).is_some_and(|it| it.1 + 1 < s.now().node(s.node(0)).log.first)
+        s.previous_snapshot(s.node(1)).is_some_and(|index| index + 1 < s.now().node(s.node(0)).log.first)
     }),
     ("Its replication waits for {t}", |s| s.looking_back(2_500).has_waits()),
-    ("{n} was down", |s| s.transfer_has_timed_out() && !s.now().node(s.node(0)).up),
     ("{n} had not taken over within a election timeout", |s| s.transfer_has_timed_out()),
     ("It had not heard from a quorum for a election timeout", |s| s.deposed().any(|old| {
         let active = old.progress.iter().filter(|it| it.recent_active || it.follower == old.id);

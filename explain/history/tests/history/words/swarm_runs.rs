@@ -1,9 +1,9 @@
 //! The swarm's runs, which have every setting and fault. Only the names of their writes differ.
 
 use super::record::change_name;
-use cluster::input::{Input, NodeInput, Request};
+use cluster::input::{Input, NetworkInput, NodeInput, Request};
 use std::collections::BTreeSet;
-use swarm::{RUN_LENGTH, RandomRun};
+use swarm::{RUN_LENGTH, RandomRun, Recipe};
 use timeline::Timeline;
 use timeline::lab::Lab;
 
@@ -14,8 +14,34 @@ struct Names {
     changes: BTreeSet<String>,
 }
 
+/// The number of steps after which a run with lasting faults isolates its next node.
+const CYCLE: u64 = 650;
+
 pub(super) fn random(seed: u64) -> Timeline {
-    let (mut random, mut names) = (RandomRun::on_any_host(seed), Names::default());
+    adjusted(RandomRun::on_any_host(seed), |_, input| input)
+}
+
+/// Returns a run from random logs with steady writes, whose faults last long enough for bad periods
+/// and repairs. By itself, the swarm heals the network much more often.
+pub(super) fn with_lasting_faults(seed: u64) -> Timeline {
+    let random = RandomRun::adjusted(seed, Recipe::Everything, None, |config| {
+        swarm::random_hosts(seed, config);
+        swarm::random_logs(seed, config);
+        config.check_quorum |= !seed.is_multiple_of(4);
+    });
+    let nodes = random.cluster().node_count();
+    adjusted(random, |step, input| match (step % CYCLE, input) {
+        (10, _) => Input::Network(NetworkInput::Isolate { node: 1 + (seed + step) % nodes }),
+        (11, _) => Input::load(3, None),
+        (500, _) => Input::Network(NetworkInput::Heal),
+        (_, Input::Network(NetworkInput::Heal) | Input::SetClock { .. }) => Input::Next,
+        (_, input) => input,
+    })
+}
+
+/// `adjust` gets the number of each of the swarm's inputs, and returns the input to use instead.
+fn adjusted(mut random: RandomRun, adjust: impl Fn(u64, Input) -> Input) -> Timeline {
+    let mut names = Names::default();
     let mut run = Timeline::new(Lab::Cluster(random.cluster().clone()));
     if random.config().bootstrap {
         let voters = random.config().voters.iter();
@@ -23,8 +49,8 @@ pub(super) fn random(seed: u64) -> Timeline {
             .changes
             .extend(voters.map(|id| format!("the membership change “make n{id} a voter”")));
     }
-    for _ in 0..RUN_LENGTH {
-        random.step_adjusted(|input| names.make_unique(input));
+    for step in 0..RUN_LENGTH as u64 {
+        random.step_adjusted(|input| names.make_unique(adjust(step, input)));
     }
     for input in random.inputs() {
         // Many of the swarm's inputs are invalid on purpose.

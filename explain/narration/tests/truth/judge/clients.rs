@@ -191,6 +191,16 @@ pub(super) const CHECKS: Checks = &[
         };
         j.write_entries(|entries| !entries.iter().any(is_held))
     }),
+    (&[TOLD_GAVE_UP_FORWARDING_LOST], |j| {
+        j.oracle.history.sent.values().any(|sent| {
+            let entries = &sent.message.text.message().entries;
+            let has_write = |id| entries.iter().any(|it| RequestId::of_write(it) == Some(id));
+            sent.is_lost
+                && sent.is_on(j.id("from"), j.id("to"))
+                && sent.message.kind == raft_core::MessageType::MsgProp
+                && j.request(|view| has_write(view.id))
+        })
+    }),
     (&[TOLD_GAVE_UP_IN_FLIGHT], |j| j.request(|view| j.is_being_forwarded(view.id))),
     (&[TOLD_THE_CHANGE_AT, TOLD_CHANGE_TEXT], ASSERTS_NOTHING),
 ];

@@ -52,6 +52,10 @@ pub(super) const CHECKS: Checks = &[
         recording.is_some_and(|it| it.run_boundary().is_some())
     }),
     (&[TOLD_NOBODY, TOLD_TOO_FEW], |j| j.oracle.leader().is_none()),
+    (&[TOLD_NO_MEMBERS], |j| {
+        j.oracle.leader().is_none()
+            && !j.happens_later(|it| matches!(it, Event::Node(NodeEvent::RoleChanged { .. })))
+    }),
     (&[TOLD_TOO_FEW], |j| {
         let is_up = |id| j.oracle.node(id).is_some_and(|node| node.up);
         j.counts(j.oracle.config(), is_up) && !j.oracle.is_quorum(j.oracle.config(), is_up)

@@ -193,7 +193,12 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_LINK_CUT_BOTH], |j| !j.can_reach("to", "from")),
     (&[TOLD_LINK_WHOLE], |j| !j.is_cut("from", "to")),
     (&[TOLD_RECONNECTED], |j| {
-        j.oracle.lab.cuts().iter().all(|(a, b)| ![*a, *b].contains(&j.id("from")))
+        let is_isolated = |id: &NodeId| j.oracle.node(*id).is_some_and(|it| it.isolated);
+        let cuts = j.oracle.lab.cuts().into_iter().map(<[NodeId; 2]>::from);
+        let mut own = cuts.filter(|ends| ends.contains(&j.id("node")));
+        j.oracle.once_isolated.contains(&j.id("node"))
+            && !j.node("node").isolated
+            && own.all(|ends| ends.iter().any(is_isolated))
     }),
     (&[TOLD_HEAL_NEXT, TOLD_STUCK_NEXT, TOLD_TWO_LEAD_NEXT], |j| {
         !j.oracle.lab.network_faults().is_empty()

@@ -130,6 +130,10 @@ pub(super) const CHECKS: Checks = &[
             && node.applied == 0
             && first.is_some_and(|it| matches!(it.conf_change(), Ok(Some(_))))
     }),
+    (&[TOLD_WAL_WITHOUT_MEMBERS], |j| {
+        voters(&j.history("node").config, |_| true).is_empty()
+            && j.oracle.last_index(j.id("node")) == 0
+    }),
     (&[TOLD_VOTER_AGAIN], |j| {
         let votes_in = |config: &ConfState| !voters(config, |id| id == j.id("node")).is_empty();
         votes_in(&j.history("node").config) && j.at_crash(|_, config| !votes_in(config))

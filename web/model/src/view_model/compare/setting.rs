@@ -138,7 +138,7 @@ fn periods(scene: Scene, measurements: &Measurements) -> Vec<String> {
     worst.sort_with_key(|it| it.start);
     let mut lines = Vec::from_iter(worst.iter().map(|period| {
         let PeriodText { times, harm, cause } = period.text(&speaker);
-        scene.fill(keys::CHART_PERIOD_LINE, args![times, harm, cause])
+        scene.fill(keys::CHART_PERIOD_LINE, args![times, harm, cause = cause.unwrap_or_default()])
     }));
     match measurements.periods.all().count() - worst.len() {
         _ if worst.is_empty() => lines.push(scene.text(keys::CHART_NO_PERIODS)),

@@ -313,15 +313,15 @@ fn names_the_actual_cause_of_an_election() {
     assert_text(
         causes("transfer"),
         expect![[r#"
-            n1 starts an election for term 1. | The election was triggered manually, before the node’s election timer expired. It votes for itself and requests votes from n2, n3 (MsgVote). | Press → to follow the election.
+            n1 starts an election for term 1. | Its timeout was triggered manually. It votes for itself and requests votes from n2, n3 (MsgVote). | Press → to follow the election.
             n2 starts an election for term 2, because n1 is transferring leadership to it. | A node that receives a MsgTimeoutNow does not wait for its election timer or hold a pre-vote. It votes for itself and requests votes from n1, n3 (MsgVote). | Press → to follow the election."#]],
     );
     assert_text(
         causes("prevote"),
         expect![[r#"
             n1 starts an election for term 1. | It has pre-votes from 2 of 3 voters. It votes for itself and requests votes from n2, n3 (MsgVote). | Press → to follow the election.
-            n1 starts an election for term 5. | The election was triggered manually, before the node’s election timer expired. It votes for itself and requests votes from n2, n3 (MsgVote). | Press → to follow the election.
-            n3 starts an election for term 2. | The election was triggered manually, before the node’s election timer expired. It can exchange messages with only 1 of 3 voters, including itself, and needs 2. | Press H to heal the network."#]],
+            n1 starts an election for term 5. | Its timeout was triggered manually. It votes for itself and requests votes from n2, n3 (MsgVote). | Press → to follow the election.
+            n3 starts an election for term 2. | Its timeout was triggered manually. It can exchange messages with only 1 of 3 voters, including itself, and needs 2. | Press H to heal the network."#]],
     );
 }
 

@@ -52,7 +52,7 @@ fn play_waits_only_at_turning_points_and_otherwise_shows_the_state() {
         plays Writes commit, with n3 as the leader.
         waits n3 crashes and loses G=1.
         plays n3 crashes and loses G=1.
-        plays The leader n3 has crashed.
+        plays Writes find no leader, because n3 crashed at step 4768.
         waits n1 becomes the leader in term 2, with 3 of 5 votes.
         plays n1 becomes the leader in term 2, with 3 of 5 votes.
         plays n1 is the leader, and has a quorum for the writes.

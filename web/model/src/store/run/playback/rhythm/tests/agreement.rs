@@ -41,7 +41,8 @@ const NOT_IN_LANES: &[&str] = &[
     "No node can reach a working quorum",
     "Some links are still cut",
     "still cut off from the leader",
-    "Its heartbeat response made",
+    "which the append checked",
+    "The check failed",
 ];
 
 fn random_click(store: &Store, prng: &mut Prng) -> Action {
