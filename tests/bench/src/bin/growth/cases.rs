@@ -30,8 +30,10 @@ pub(crate) enum Input {
     RejectedScript(fn(usize) -> String),
     /// Like `Script`, and the steps are narrated.
     NarratedScript(fn(usize) -> String),
-    /// Like `Script`, and the history is read.
+    /// A whole script, whose history is read.
     History(fn(usize) -> String),
+    /// A whole script, which is told as by `raftglass tell`.
+    Transcript(fn(usize) -> String),
     /// Like `Script`, but only what the user then does in the web app is timed.
     WebApp(fn(usize) -> String, fn(&mut Store)),
     /// The headings of a lecture's slides. Only typing in one of its forms is timed.
@@ -57,7 +59,9 @@ impl Case {
                 let text = format!("{setup}\n{}\n", commands(size));
                 vec![("input.raft".into(), text.into_bytes())]
             }
-            Input::History(script) => vec![("input.raft".into(), script(size).into_bytes())],
+            Input::History(script) | Input::Transcript(script) => {
+                vec![("input.raft".into(), script(size).into_bytes())]
+            }
             Input::Lecture(text) => vec![("input.txt".into(), text(size).into_bytes())],
             Input::Trace(text) => vec![("input.jsonl".into(), text(size).into_bytes())],
             Input::Logs(files) => files(size),
@@ -114,6 +118,12 @@ pub(crate) const CASES: &[Case] = &[
         Input::History(|n| slow_append_threads("group-commit=true", n)),
     ),
     case("the history of seconds with a stalled disk", 60, Input::History(stalled_disk)),
+    case("the history of seconds of waiting proposals", 16, Input::History(waiting_proposals)),
+    case(
+        "the transcript of seconds of waiting proposals",
+        16,
+        Input::Transcript(waiting_proposals),
+    ),
     script("concurrent gets", 1_000, |n| format!("repeat {n} get leader x\nrun 1s")),
     script("minutes of an idle cluster", 3, |n| format!("run {n}m")),
     script("minutes with a stalled disk", 3, |n| {
@@ -174,6 +184,11 @@ fn stalled_disk(seconds: usize) -> String {
         "cluster host=etcdserver\nrun until leader\nload 20/s\nstall-disk 1 on\n\
          run {seconds}s\nstall-disk 1 off\nrun 3s"
     )
+}
+
+/// The steady writes wait at three nodes without a leader, and then all reach the first one.
+fn waiting_proposals(seconds: usize) -> String {
+    format!("cluster\npartition (1) (2) (3)\nload 50/s\nrun {seconds}s\nload off\nheal\nrun 6s")
 }
 
 fn concurrent_puts(keys: usize) -> String {

@@ -13,6 +13,7 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 use std::time::Duration;
+use stops::Transcript;
 use timeline::Timeline;
 
 const MAX_RATIO: f64 = 15.0;
@@ -143,6 +144,7 @@ fn measure_here(case: &Case, directory: &Path) {
             let (run, mut reader) = (play().expect("the script runs"), HistoryReader::default());
             black_box(reader.read(&run, Depth::Paper, run.len()));
         }
+        Input::Transcript(_) => tell(play().expect("the script runs")),
         Input::WebApp(_, act) => {
             let mut store = web_app::open(read());
             start = processor_ns();
@@ -164,6 +166,16 @@ fn measure_here(case: &Case, directory: &Path) {
 }
 
 /// Does the work of `raftglass tell`, without printing.
+fn tell(mut timeline: Timeline) {
+    let (mut transcript, end) = (Transcript::new(Locale::EN, Depth::Paper), timeline.len());
+    timeline.seek(0);
+    while timeline.position() < end && timeline.step() {
+        transcript.add_step(&timeline);
+        black_box(transcript.take_finished());
+    }
+}
+
+/// Explains every notable step, also those that a transcript only counts.
 fn narrate(mut timeline: Timeline) {
     // A simulated cluster never runs out of steps, so stop at the end of its script.
     let is_script = timeline.lab().is_interactive();
