@@ -1,11 +1,13 @@
 //! Computes one backoff of a run under each probe strategy, from the two logs at its first
 //! rejection.
+mod direct_repair;
 mod finder;
 
 use cluster::Cluster;
 use raft_core::{EntryId, Index, NodeId, ProbeStrategy, ProgressState, RaftLog, Storage, Term};
 use timeline::journal::Rejection;
 
+pub use direct_repair::DirectRepair;
 pub use finder::{Finder, Search};
 
 /// The number of entries on each side of the probed ones that a comparison keeps.

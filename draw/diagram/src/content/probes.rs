@@ -106,6 +106,18 @@ impl<'a> Probes<'a> {
         self.locale.format(key, &self.with_names(args))
     }
 
+    /// Returns the texts about a strategy. The paper has no Replicate state, so it is not the
+    /// source of a row in which that state decides.
+    pub(crate) fn keys_of(&self, strategy: Strategy) -> StrategyKeys {
+        let keys = StrategyKeys::of(strategy);
+        match strategy {
+            Strategy::Setting(ProbeStrategy::Decrement) if self.backoff.is_replicating => {
+                StrategyKeys { source: keys::PROBES_REPLICATING_SOURCE, ..keys }
+            }
+            _ => keys,
+        }
+    }
+
     pub(crate) fn rows(&self) -> impl Iterator<Item = Row<'a>> {
         let Probes { backoff, probe, .. } = *self;
         backoff.courses.iter().map(move |course| {

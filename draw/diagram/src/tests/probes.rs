@@ -78,6 +78,8 @@ fn in_replicate_the_rows_agree_with_real_runs() {
         ));
         let backoff = compared(&run);
         assert!(backoff.is_replicating);
+        let headings = draw_probes(in_english(&backoff, 1), APP).words(Role::Heading);
+        assert!(!headings.contains(&"the paper".to_owned()), "{headings:?}");
         assert_eq!(as_truth(&backoff.courses[row]), observe(run), "{probe}");
     }
 }

@@ -100,7 +100,7 @@ pub fn narration(
     selection: &Selection,
 ) -> NarrationVm {
     match screen.narrated_backoff(playback) {
-        Some(shown) => probes::narration(screen.probes(&shown), playback),
+        Some(shown) => probes::narration(&screen.teller(&shown), playback),
         None => narration_of_step(scene, screen, playback, selection),
     }
 }

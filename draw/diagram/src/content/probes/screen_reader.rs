@@ -48,7 +48,7 @@ impl ProbesContext<'_> {
 
 impl Probes<'_> {
     fn table_row(&self, row: &Row) -> Vec<String> {
-        let StrategyKeys { name, source, .. } = StrategyKeys::of(row.course.strategy);
+        let StrategyKeys { name, source, .. } = self.keys_of(row.course.strategy);
         let names = [name, source].into_iter().chain(row.is_actual.then_some(keys::PROBES_ACTUAL));
         let names = Vec::from_iter(names.map(|key| self.fill(key, &[])));
         let listed = &row.rejections[row.rejections.len().saturating_sub(MAX_LISTED)..];

@@ -76,7 +76,7 @@ impl RowPainter<'_> {
         if name.area.x >= 0 {
             self.canvas.add(self.group(Role::Head, 0).text(ink::SOFT, name));
         }
-        let StrategyKeys { name, source, .. } = StrategyKeys::of(self.row.course.strategy);
+        let StrategyKeys { name, source, .. } = probes.keys_of(self.row.course.strategy);
         let mut words = vec![(name, Font::CELL, ink::STRONG), (source, Font::PLAIN, ink::SOFT)];
         if self.row.is_actual {
             // On a single line, the source is the first to lack room.

@@ -2,7 +2,7 @@
 
 mod words;
 
-pub(crate) use words::Teller;
+pub(crate) use words::{Teller, direct_repair_text};
 
 use super::Screen;
 use crate::store::run::playback::Playback;
@@ -66,6 +66,16 @@ impl Screen<'_> {
         self.offers.actions.chooses_diagram
             && self.run.lab().is_interactive()
             && self.diagram().diagram != Diagram::Backoff
+    }
+
+    pub(crate) fn teller<'b>(&self, shown: &'b ShownBackoff) -> Teller<'b> {
+        let BackoffComparison { position, term, .. } = *shown.comparison;
+        let repair = self.run.direct_repair(&self.diagram().focus);
+        let later_repair = repair.filter(|it| it.position > position);
+        let nodes = self.run.lab().node_summaries();
+        let has_later_leader = status::leader(&nodes).is_some_and(|it| it.term > term);
+        let is_earlier = later_repair.is_some() || has_later_leader;
+        Teller { probes: self.probes(shown), is_earlier, later_repair }
     }
 
     pub(crate) fn probes<'b>(&self, shown: &'b ShownBackoff) -> Probes<'b> {

@@ -1,6 +1,5 @@
 //! Turns what is on screen into slides.
 use super::Screen;
-use super::backoff::Teller;
 use crate::action::Addition;
 use crate::i18n::Locale;
 use crate::mode::Tabs;
@@ -81,9 +80,8 @@ impl Screen<'_> {
                 (card.title.clone(), Vec::new())
             }
             _ if let Some(shown) = self.stepped_backoff() => {
-                let teller = Teller(self.probes(&shown));
-                let (headline, rule) = teller.headline_and_rule();
-                (narration::rich_text::plain(&headline), vec![teller.say(rule, &[])])
+                let (headline, explanation) = self.teller(&shown).headline_and_explanation();
+                (narration::rich_text::plain(&headline), explanation)
             }
             (_, Some((_, caption))) => (self.one_line(caption), vec![step.render_report(locale)]),
             _ => match self.conclusion(playback, &step) {

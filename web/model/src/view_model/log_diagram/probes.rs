@@ -3,6 +3,7 @@
 use crate::i18n::{args, keys};
 use crate::store::run::RunState;
 use crate::store::screen::Screen;
+use crate::store::screen::backoff::direct_repair_text;
 use crate::view_model::Scene;
 use diagram::probes::{Follower, NoBackoff, ProbesContext};
 use diagram::{DiagramVm, PaneSize};
@@ -42,6 +43,9 @@ fn no_backoff(scene: Scene, screen: Screen, focused: Option<NodeId>) -> NoBackof
     let is_hidden = screen.hides_open_backoffs();
     let reason = match focused {
         _ if is_hidden => scene.text(keys::PROBES_HELD_BACK),
+        _ if let Some(repair) = scene.run.direct_repair(&screen.diagram().focus) => {
+            direct_repair_text(scene.locale, repair)
+        }
         Some(node) => scene.fill(keys::PROBES_NONE_OF, args![node]),
         None => scene.text(keys::PROBES_NONE),
     };

@@ -7,7 +7,7 @@ use crate::store::run::RunState;
 use narration::Matter;
 use raft_core::NodeId;
 use std::rc::Rc;
-use what_if::strategies::{BackoffComparison, Search};
+use what_if::strategies::{BackoffComparison, DirectRepair, Search};
 
 impl RunState {
     /// Returns the latest backoff, or else the next, of a follower in `focus`. Without one, it
@@ -24,8 +24,20 @@ impl RunState {
         if !focused.is_empty() {
             return of(&focused);
         }
-        let all = || Vec::from_iter(self.lab().node_summaries().iter().map(|node| node.id));
-        self.narrated_follower(depth).and_then(|follower| of(&[follower])).or_else(|| of(&all()))
+        let narrated = self.narrated_follower(depth).and_then(|follower| of(&[follower]));
+        narrated.or_else(|| of(&self.all_nodes()))
+    }
+
+    /// Returns the latest repair of a follower in `focus`, or else of any, if it has needed no
+    /// rejection.
+    pub(crate) fn direct_repair(&self, focus: &[NodeId]) -> Option<DirectRepair> {
+        let focused = self.followers_among(focus);
+        let followers = if focused.is_empty() { self.all_nodes() } else { focused };
+        DirectRepair::latest(&self.timeline, &followers)
+    }
+
+    fn all_nodes(&self) -> Vec<NodeId> {
+        self.lab().node_summaries().iter().map(|node| node.id).collect()
     }
 
     /// Returns `nodes` without the leader.

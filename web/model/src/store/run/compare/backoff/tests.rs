@@ -186,6 +186,22 @@ fn a_run_without_a_backoff_offers_a_rejection_and_then_shows_it() {
 }
 
 #[test]
+fn a_repair_without_a_rejection_is_told_and_an_earlier_backoff_is_marked() {
+    let repair = "run until quiet\nisolate 1\npropose 1 x=1\ncampaign 2\nrun 1s\nheal\nrun 1s";
+    let open = |disks: &str| {
+        let mut store = Store::fresh();
+        store.open_script_text(&format!("cluster nodes=3\n{disks}campaign 1\n{repair}"));
+        store.reduce(Time::Seek(store.run.timeline.len()));
+        store.reduce(Select::Diagram(Diagram::Backoff));
+        store
+    };
+    expect!["The latest repair needed no rejection. n1 had the entry that n2’s append checked, so it replaced its entries from index 2 at once."].assert_eq(&drawn(&open("")).words(Role::Caption).join(" "));
+    let told = narration(&open("disk 1 1 1\ndisk 2 1 1\ndisk 3 1\n"));
+    assert!(plain(&told.headline).starts_with("This is an earlier backoff. n3 rejects"));
+    assert!(plain(&told.explanation).starts_with("The latest repair needed no rejection. n1"));
+}
+
+#[test]
 fn every_step_of_a_caused_rejection_has_the_same_picture() {
     let mut store = Store::fresh();
     store.reduce(Command::CauseRejection);
