@@ -10,7 +10,7 @@ pub use entry_source::EntrySource;
 pub use lesson::{Goal, LessonContext, Mode, OwnStep};
 pub use network::{NetworkContext, NetworkShare};
 pub(crate) use run::link_settings;
-pub use run::{Impairments, RunContext, RunKind, latest_requests, logs_before_advance};
+pub use run::{Impairments, LastSent, RunContext, RunKind, latest_requests, logs_before_advance};
 pub use selection::{Hover, SelectionContext};
 
 use super::chosen;

@@ -245,8 +245,11 @@ fn verdict(context: &DiagramContext, count: &Count, sets: &[VoterSet]) -> Verdic
             let reason = context.text(keys::PICTURE_COUNT_BUT_OLD);
             word(keys::PICTURE_COUNT_NOT_COMMITTED, Tone::Neutral, Some(reason))
         }
-        (_, _, [set]) => {
-            let total = share(keys::PICTURE_VOTERS_COUNT, set, set.counted());
+        (decision, _, [set]) => {
+            // The Paper view can call an entry committed while few acknowledgements have arrived.
+            let is_commit = matches!(decision, Decision::Commit { .. });
+            let key = if is_commit { keys::PICTURE_COUNT_ACKS } else { keys::PICTURE_VOTERS_COUNT };
+            let total = share(key, set, set.counted());
             let needs = context.fill(keys::PICTURE_COUNT_NEEDS, args![needed = set.needed]);
             Verdict { lines: vec![total, needs], tone: Tone::Neutral }
         }

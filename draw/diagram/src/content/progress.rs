@@ -26,6 +26,8 @@ pub(crate) struct Progress {
     pub next: Index,
     /// The last index of each element of `Inflights`.
     pub inflights: Vec<Index>,
+    /// The elements after this index are still queued at the leader.
+    pub last_sent: Index,
     pub pending_snapshot: Option<Index>,
     /// The index that a probe checks.
     pub probed: Option<Index>,
@@ -104,6 +106,7 @@ impl Progress {
             matched: now.matched,
             next: now.next,
             inflights: Vec::new(),
+            last_sent: context.run.last_sent.get(leader.id, node.id).unwrap_or(now.next),
             pending_snapshot: None,
             probed: None,
             needs_snapshot: false,

@@ -136,8 +136,12 @@ fn draw_blocks(canvas: &mut Canvas, placed: Placed, progress: &Progress, y: i32)
         let mut outlines = placed.lane.inspected.iter().map(|span| columns.extent(*span));
         outlines.any(|(start, end)| start < right && left < end)
     };
-    let unacked =
-        [placed.picture.locale.get(keys::PICTURE_PROGRESS_IN_FLIGHT).into_owned(), "?".to_owned()];
+    let wordings = |last: Index| {
+        let is_sent = last <= progress.last_sent;
+        let key =
+            if is_sent { keys::PICTURE_PROGRESS_IN_FLIGHT } else { keys::PICTURE_PROGRESS_QUEUED };
+        [placed.picture.locale.get(key).into_owned(), "?".to_owned()]
+    };
     let mut left = columns.left(progress.matched + 1);
     for (id, &last) in (0..).zip(&progress.inflights) {
         let (right, next_left) = match columns.fold_at(last) {
@@ -156,7 +160,11 @@ fn draw_blocks(canvas: &mut Canvas, placed: Placed, progress: &Progress, y: i32)
         let is_under_caret =
             [match_x, next_x].iter().any(|x| (left - caret_reach..right + caret_reach).contains(x));
         let is_covered = is_under_arc || is_under_caret || is_above_outline(left, right);
-        canvas.add(if is_covered { group } else { with_first_fitting(group, area, &unacked) });
+        canvas.add(if is_covered {
+            group
+        } else {
+            with_first_fitting(group, area, &wordings(last))
+        });
         left = next_left;
     }
     if let Some(last) = progress.pending_snapshot {

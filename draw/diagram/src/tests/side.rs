@@ -18,14 +18,14 @@ fn side(vm: &DiagramVm) -> String {
 #[test]
 fn a_count_has_a_check_mark_only_for_what_the_leader_has_counted() {
     let run = run_to_end(STORED_TWICE);
-    expect!["acks for entry 2 of term 1 | ✓ | ✓ | on disk, not yet acknowledged | not on disk | down | 2 of 5 needs 3"].assert_eq(&side(&draw(&run)));
+    expect!["acks for entry 2 of term 1 | ✓ | ✓ | on disk, not yet acknowledged | not on disk | down | 2 of 5 acks needs 3"].assert_eq(&side(&draw(&run)));
 }
 
 #[test]
 fn in_the_paper_view_too_a_count_says_what_the_leader_knows() {
     let run = run_to_end(STORED_TWICE);
     let vm = checked(&DiagramContext { depth: Depth::Paper, ..DiagramContext::of_run(&run) }, APP);
-    assert_eq!(vm.words(Role::Result), ["2 of 5 needs 3"]);
+    assert_eq!(vm.words(Role::Result), ["2 of 5 acks needs 3"]);
 }
 
 #[test]
@@ -47,8 +47,8 @@ fn a_joint_count_has_a_column_for_each_voter_set_or_a_line_on_a_phone() {
     );
     let mut context = DiagramContext::of_run(&run);
     context.lesson.mode = crate::context::Mode::Card;
-    expect!["acks for entry 3 old voters | acks for entry 3 new voters | ✓ | not on disk | not on disk | not a voter | ✓ | not on disk | not a voter | not on disk | 1 of 3 needs 2 | 1 of 3 needs 2"].assert_eq(&side(&checked(&context, APP)));
-    expect!["acks for entry 3 old voters: n1 · 1 of 3, needs 2 | acks for entry 3 new voters: n1 · 1 of 3, needs 2"].assert_eq(&side(&checked(&context, PHONE)));
+    expect!["acks for entry 3 old voters | acks for entry 3 new voters | ✓ | not on disk | not on disk | not a voter | ✓ | not on disk | not a voter | not on disk | 1 of 3 acks needs 2 | 1 of 3 acks needs 2"].assert_eq(&side(&checked(&context, APP)));
+    expect!["acks for entry 3 old voters: n1 · 1 of 3 acks, needs 2 | acks for entry 3 new voters: n1 · 1 of 3 acks, needs 2"].assert_eq(&side(&checked(&context, PHONE)));
 }
 
 #[test]

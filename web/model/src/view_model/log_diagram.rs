@@ -22,8 +22,8 @@ use cluster::event::Event;
 use cluster::view::MessageView;
 use course::lesson::LEAVES_OUT;
 use diagram::context::{
-    Audience, DiagramContext, Impairments, LessonContext, Mode, Narrated, OwnStep, RunContext,
-    RunKind, SelectionContext, latest_requests, logs_before_advance,
+    Audience, DiagramContext, Impairments, LastSent, LessonContext, Mode, Narrated, OwnStep,
+    RunContext, RunKind, SelectionContext, latest_requests, logs_before_advance,
 };
 use diagram::disclosure::{Disclosure, Quiz};
 use diagram::focus::acting_nodes;
@@ -272,8 +272,10 @@ fn run_context(store: &Store, mode: Mode) -> RunContext<'_> {
     let evidence = store.screen().illustration().evidence(&store.playback);
     let mut recent = Recent::new(&store.run.timeline);
     recent.is_drawn = evidence.is_summary;
+    let nodes = outcome.map_or_else(|| lab.nodes(), |it| it.nodes);
     RunContext {
-        nodes: outcome.map_or_else(|| lab.nodes(), |it| it.nodes),
+        last_sent: LastSent::of(lab, &nodes),
+        nodes,
         messages,
         traffic: traffic(store),
         requests: latest_requests(store.lab()),

@@ -10,7 +10,7 @@ use cluster::event::{Event, LogEvent, NodeEvent, TruncateReason, Violation};
 use cluster::input::LinkSettings;
 use cluster::view::{
     Durability, EntryView, HostStage, LogView, MessageView, NetworkFault, NodeView, PlacesView,
-    RequestView, StorageView,
+    ProgressView, RequestView, StorageView,
 };
 use i18n::{Key, keys};
 use narration::{StepSubject, running_nodes_by_term};
@@ -69,12 +69,31 @@ impl Impairments {
     }
 }
 
+/// The last index that each leader has sent to each of its followers.
+#[derive(Clone, Debug, Default)]
+pub struct LastSent(Vec<((NodeId, NodeId), Index)>);
+
+impl LastSent {
+    pub fn of(lab: &Lab, nodes: &[NodeView]) -> Self {
+        let rows = nodes.iter().flat_map(|it| it.progress.iter().map(move |row| (it, row)));
+        let entry = |(leader, row): (&NodeView, &ProgressView)| {
+            ((leader.id, row.follower), status::exchange::last_sent(lab, leader, row))
+        };
+        LastSent(rows.map(entry).collect())
+    }
+
+    pub(crate) fn get(&self, leader: NodeId, follower: NodeId) -> Option<Index> {
+        self.0.iter().find(|(ends, _)| *ends == (leader, follower)).map(|(_, index)| *index)
+    }
+}
+
 pub struct RunContext<'a> {
     /// The nodes, ordered by id.
     pub nodes: Vec<NodeView>,
     /// The messages in flight, in the order in which they were sent.
     pub messages: Vec<MessageView>,
     pub traffic: Traffic,
+    pub last_sent: LastSent,
     /// The request that ended last, followed by the open ones.
     pub requests: Vec<RequestView>,
     /// The sender and receiver of each cut link.
@@ -103,9 +122,10 @@ pub struct RunContext<'a> {
 
 impl<'a> RunContext<'a> {
     pub(super) fn new(run: &'a Timeline, subject: &StepSubject) -> Self {
-        let lab = run.lab();
+        let (lab, nodes) = (run.lab(), run.lab().nodes());
         RunContext {
-            nodes: lab.nodes(),
+            last_sent: LastSent::of(lab, &nodes),
+            nodes,
             messages: lab.messages(),
             traffic: Traffic::new(run),
             requests: latest_requests(lab),
