@@ -212,6 +212,19 @@ fn of_several_periods_the_one_that_harms_most_writes_is_called_the_worst() {
 }
 
 #[test]
+fn the_worst_is_the_shade_with_most_writes_even_if_it_has_several_periods() {
+    let mut store = Store::fresh();
+    store.open_script_text(
+        "cluster nodes=3 seed=1\ncampaign 1\nrun 500ms\nload 20/s\ncrash 2\npause 3\nrun 2s\n\
+         crash 3\nrun 2s\nrestart 2\nrestart 3\nrun 6s\nset fsync=400ms\nrun 3s\nset fsync=10ms\nrun 4s",
+    );
+    store.complete(Time::End);
+    let vm = chart_timeline(&store).unwrap();
+    let worst = vm.drawing.texts.iter().find(|it| it.words.starts_with("worst: ")).unwrap();
+    assert!(worst.words.contains(" down"), "{}", worst.words);
+}
+
+#[test]
 fn a_tick_names_all_its_faults_where_they_take_effect() {
     let mut store = Store::fresh();
     store.open_script_text(
