@@ -47,9 +47,7 @@ pub fn partition(scene: Scene, draft: &PartitionDraft) -> PartitionVm {
         selected: draft.is_one_way == is_one_way,
         action: Select::OneWay(is_one_way).into(),
     };
-    // The drawing has one line for both directions of a link.
-    let directions_per_link = if draft.is_one_way { 1 } else { 2 };
-    let count = draft.cuts(scene.run).len() / directions_per_link;
+    let count = narration::format::links(&draft.cuts(scene.run)).len();
     PartitionVm {
         sides: [Side::A, Side::B].map(side),
         directions: vec![

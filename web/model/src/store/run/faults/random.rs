@@ -9,7 +9,8 @@ use super::target::Target;
 use crate::store::base::lines::{LineWriter, Lines};
 use crate::store::run::player::Player;
 use crate::store::run::undo::placed::PlacedInputs;
-use cluster::input::Input;
+use cluster::input::{Input, NetworkInput};
+use raft_core::NodeId;
 use timeline::Timeline;
 
 /// A fault starts or ends at every multiple of this virtual time.
@@ -40,6 +41,15 @@ impl RandomFaults {
         let mut repairs = Vec::from_iter(inputs.flat_map(|(_, input)| choice::repairs(input)));
         repairs
             .retain(|repair| Target::all_of(repair, count).iter().all(|it| !changed.contains(it)));
+        let cuts = run.lab().cuts();
+        let is_restored = |&(from, to): &(NodeId, NodeId)| {
+            repairs.contains(&Input::Network(NetworkInput::Uncut { from, to }))
+        };
+        // One step restores all links, so that it is told as the end of the partition.
+        if !cuts.is_empty() && cuts.iter().all(is_restored) {
+            let groups = vec![Vec::from_iter(1..=count)];
+            repairs = vec![Input::Network(NetworkInput::Partition { groups })];
+        }
         (!repairs.is_empty()).then(|| (run.summary_at(first).at_ms, repairs))
     }
 

@@ -52,9 +52,11 @@ fn every_fault_is_undone_by_its_inverse_and_the_users_own_stay() {
         commands
     });
     let has = |word| commands.iter().flatten().any(|it| it.contains::<&str>(word));
-    let kinds = ["crash", "restart", "partition", "whole", "delay=", "fsync="];
+    let kinds = ["crash", "restart", ") (", "partition (1,2,3,4,5)", "delay=", "fsync="];
     assert!(
-        !has("heal") && (!sweep::has_known_coverage() || kinds.into_iter().all(has)),
+        !has("heal")
+            && !has("whole")
+            && (!sweep::has_known_coverage() || kinds.into_iter().all(has)),
         "{commands:?}"
     );
 }
