@@ -215,7 +215,7 @@ pub const STEPS: &[Step] = &[
     Keys("Space"),
     Click("skip-ahead", "Skip 10 s"),
     Shows(FIGURES, "1 election"),
-    Shows(TAB, "has crashed"),
+    Shows(TAB, "crashed at step"),
     Shows("[data-name=skip-ahead]", "Skip"),
     Shows("[data-name=compare-run]", "Compare"),
     Screenshot("tour-chart", "html"),
