@@ -289,9 +289,9 @@ impl Rejections {
             && let Some(skipped) = backoff.skipped_by_leader()
         {
             let args = args![skipped = labels::range(skipped), term = backoff.backoff.hint.term];
-            let wording = context.fill(keys::PICTURE_REJECT_SKIPPED, args);
-            self.captions
-                .push(Caption::at(Anchor::Search, vec![wording]).of_part(BackoffPart::Search));
+            let keys = [keys::PICTURE_REJECT_SKIPPED, keys::PICTURE_REJECT_SKIPPED_SHORT];
+            let wordings = keys.map(|key| context.fill(key, args)).to_vec();
+            self.captions.push(Caption::at(Anchor::Search, wordings).of_part(BackoffPart::Search));
             self.search = Some(Search { skipped, part: BackoffPart::Search });
             self.named.push(backoff.backoff.search);
         }

@@ -1,5 +1,6 @@
 //! Places the captions of a backoff. Each stays at its mark, and never moves beside another entry.
-//! If it has no room there, its letter stays and its text goes.
+//! If it has no room there, its letter stays and its text goes. Only the hint must never go, so it
+//! then continues the line of another caption.
 use super::backoff::{SIGN_RADIUS, class_of, sign_area, sign_place};
 use super::canvas::Canvas;
 use super::captions::min_x;
@@ -8,7 +9,7 @@ use super::placed::Placed;
 use super::strip::row_above_cells;
 use super::symbol::Symbol;
 use crate::content::caption::{Anchor, Caption};
-use crate::layout::geometry::Point;
+use crate::layout::geometry::{Point, Rect};
 use font::Font;
 
 /// The distance from the centre of a mark to that of a letter beside it.
@@ -59,10 +60,17 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed, captions: &[&Caption]) {
         });
         letters.push(place);
     }
+    let (mut written, mut crowded_hint) = (Vec::new(), None);
     for ((caption, site), letter) in sites.iter().zip(letters) {
         let in_column = Vec::from_iter(site.lines.iter().map(|y| Point::new(site.x, *y)));
         let places = letter.map_or(in_column, |at| vec![at]);
-        let Some(text) = site.text_at(canvas, placed, caption, &places) else { continue };
+        let Some(text) = site.text_at(canvas, placed, caption, &places) else {
+            if matches!(caption.anchor, Anchor::Hint(_)) {
+                crowded_hint = Some(caption);
+            }
+            continue;
+        };
+        written.push(text.area);
         let at = Point::new(site.x, text.area.centre().y);
         let mut group = group(Role::Caption, caption).text(ink_of(caption.tone), text);
         // In an opened lane, a pointer would seem to mean only one of the rows.
@@ -74,6 +82,18 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed, captions: &[&Caption]) {
         }
         canvas.add(group);
     }
+    if let Some(hint) = crowded_hint
+        && let Some(text) = text_after(canvas, hint, &written)
+    {
+        canvas.add(group(Role::Caption, hint).text(ink_of(hint.tone), text));
+    }
+}
+
+/// Returns the longest wording of `caption` that fits right after one of the texts in `areas`.
+fn text_after(canvas: &Canvas, caption: &Caption, areas: &[Rect]) -> Option<Text> {
+    let starts = || areas.iter().map(|it| Point::new(it.right() + REACH, it.centre().y));
+    let texts = |words| starts().map(move |at| Text::start(words, Font::BOLD, at));
+    canvas.first_free(caption.beside.iter().flat_map(texts))
 }
 
 /// A part keeps its elements from step to step, and is apart from the lane's other captions.

@@ -162,7 +162,7 @@ impl Ledger {
 /// If this step sends or handles a rejection, asserts that the follower's lane shows the hint.
 /// Returns the number of hints checked, 0 or 1. Skips a step in which another node resumes and
 /// handles its queued messages, because the headline is then about that node alone.
-fn check_hint(run: &Timeline, context: &DiagramContext, vm: &DiagramVm, size: PaneSize) -> usize {
+fn check_hint(run: &Timeline, context: &DiagramContext, vm: &DiagramVm) -> usize {
     let rejection = run.events().iter().find_map(|event| match *event {
         Event::Log(
             LogEvent::AppRejected { follower, hint, .. }
@@ -191,11 +191,6 @@ fn check_hint(run: &Timeline, context: &DiagramContext, vm: &DiagramVm, size: Pa
             words.starts_with(name) && words.contains(&format!(" {hint}"))
         }
     };
-    // In the smallest pane, a fold can lack room for a label, which never moves to another entry.
-    let is_folded = hint > 0 && vm.lane(follower).all(Role::Cell).all(|cell| cell.id != hint);
-    if is_folded && size == SMALLEST {
-        return 0;
-    }
     let captions = vm.lane(follower).all(Role::Caption);
     assert!(captions.map(Group::words).any(is_hint), "{}", describe(vm.lane(follower)));
     1
@@ -421,7 +416,7 @@ fn in_random_free_play_nothing_overlaps_and_every_mark_agrees_with_the_events() 
                 if context.locale == Locale::EN {
                     seen.add_faults(&mut oracle, &run, &vm);
                 }
-                seen.hints += check_hint(&run, &context, &vm, size);
+                seen.hints += check_hint(&run, &context, &vm);
                 seen.states.extend(vm.messages.messages.iter().map(|it| format!("{:?}", it.state)));
             }
             play_on_with_long_logs(&mut run, &mut rng, |run, vm| {

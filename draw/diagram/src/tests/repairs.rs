@@ -15,10 +15,6 @@ const SCREENS: [Screen; 3] = [Screen::Presentation, Screen::Embed, Screen::Phone
 /// The words by which a text names the hint.
 const HINT: [&str; 3] = ["Hint", "hint", "提示"];
 
-/// In a small pane, a lane can lack the room for the label of a hint or a search. That may happen
-/// once in this many labelled backoffs.
-const BACKOFFS_PER_OMISSION: usize = 100;
-
 /// The older strategies often move `Next` by one entry. The marks of the earlier attempts then take
 /// the room of these labels, and the lane leaves them out.
 const EXCEPTIONS_OF_OLDER_STRATEGIES: [&str; 2] = ["check", "Next"];
@@ -138,17 +134,6 @@ fn unlabelled_parts(run: &Timeline, vm: &DiagramVm) -> Vec<&'static str> {
     missing
 }
 
-/// Returns whether the picture still shows a part of a backoff whose label is not in the lane.
-fn shows_otherwise(vm: &DiagramVm, part: &str) -> bool {
-    match part {
-        "hint" => {
-            vm.words(Role::MessageLabel).iter().any(|it| HINT.iter().any(|word| it.contains(word)))
-        }
-        "skip" => vm.all(Role::Search).next().is_some(),
-        _ => false,
-    }
-}
-
 #[test]
 fn a_repair_keeps_its_columns_and_every_part_of_its_backoff_has_a_label() {
     let cases_of = |probe, count| {
@@ -156,11 +141,12 @@ fn a_repair_keeps_its_columns_and_every_part_of_its_backoff_has_a_label() {
         let cases = seeds.flat_map(move |seed| (3..=7).map(move |nodes| (nodes, seed, probe)));
         cases.take(sweep::size(count) as usize)
     };
+    // In these, a phone has no room for the hint beside its entry.
+    let crowded = [(6, 6), (5, 10), (6, 21)].map(|(nodes, seed)| (nodes, seed, ProbeStrategy::TermHint));
     let cases = cases_of(ProbeStrategy::TermHint, 120)
+        .chain(crowded)
         .chain(cases_of(ProbeStrategy::LastIndex, 15))
         .chain(cases_of(ProbeStrategy::Decrement, 15));
-    let is_backoff =
-        |event: &Event| matches!(event, Event::Log(LogEvent::RejectHandled { stale: false, .. }));
     let results = sweep::map(cases, |(nodes, seed, probe)| {
         let mut run = run_to_end(&random_script(nodes, seed, probe));
         let view = [
@@ -171,7 +157,6 @@ fn a_repair_keeps_its_columns_and_every_part_of_its_backoff_has_a_label() {
         ];
         let (depth, locale) = view[(seed + nodes) as usize % view.len()];
         let (mut faults, mut oracle, mut thin) = (BTreeSet::new(), Oracle::default(), false);
-        let (mut backoffs, mut omissions) = (0, 0);
         let repairs = repairs(&mut run);
         assert!(!repairs.is_empty(), "{nodes} nodes, seed {seed}, {probe}");
         for steps in repairs {
@@ -187,16 +172,7 @@ fn a_repair_keeps_its_columns_and_every_part_of_its_backoff_has_a_label() {
                     if frame(&vm, last) != *first {
                         found.push("the layout changes".to_owned());
                     }
-                    let mut unlabelled = unlabelled_parts(&run, &vm);
-                    backoffs += run.events().iter().filter(|it| is_backoff(it)).count();
-                    // The Paper view's longer label of a message loses its hint on a phone.
-                    let may_lack_hint = (screen, depth) == (Screen::Phone, Depth::Paper);
-                    let is_excused = |part: &mut &str| {
-                        shows_otherwise(&vm, part) || may_lack_hint && *part == "hint"
-                    };
-                    if screen != Screen::Presentation {
-                        omissions += unlabelled.extract_if(.., is_excused).count();
-                    }
+                    let unlabelled = unlabelled_parts(&run, &vm);
                     found.extend(
                         unlabelled.iter().map(|part| format!("no label for {part} at {position}")),
                     );
@@ -208,14 +184,11 @@ fn a_repair_keeps_its_columns_and_every_part_of_its_backoff_has_a_label() {
                 }
             }
         }
-        (faults, thin, backoffs, omissions)
+        (faults, thin)
     });
-    let faults = Vec::from_iter(results.iter().flat_map(|(faults, ..)| faults.iter().cloned()));
+    let faults = Vec::from_iter(results.iter().flat_map(|(faults, _)| faults.iter().cloned()));
     assert!(faults.is_empty(), "{}", faults.join("\n"));
-    assert!(results.iter().any(|(_, has_thin_lines, ..)| *has_thin_lines));
-    let backoffs: usize = results.iter().map(|(.., backoffs, _)| backoffs).sum();
-    let omissions: usize = results.iter().map(|(.., omissions)| omissions).sum();
-    assert!(omissions <= backoffs.div_ceil(BACKOFFS_PER_OMISSION), "{omissions} of {backoffs}");
+    assert!(results.iter().any(|(_, has_thin_lines)| *has_thin_lines));
 }
 
 const STALE_LEADER: &str =
