@@ -15,9 +15,6 @@ use test_support::sweep;
 use timeline::Timeline;
 
 const GUARDS: &str = "prevote=true checkquorum=true";
-/// Of this many periods, one may say only what has happened, and name no fault.
-const PERIODS_PER_UNEXPLAINED: usize = 100;
-
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Fault {
     Crash(NodeId),
@@ -204,8 +201,8 @@ fn leader_at(run: &Timeline) -> NodeId {
     (1..=term).rev().find_map(|it| cluster.checker().ledger().leader_of(it)).unwrap()
 }
 
-/// Returns the number of periods that it has checked, and of those that name no fault.
-fn check(seed: u64) -> (usize, usize) {
+/// Returns the number of periods that it has checked.
+fn check(seed: u64) -> usize {
     let rng = &mut Prng::stream(seed, 1);
     let nodes = rng.between((3, 5));
     let host = ["", "host=etcdserver", "async-writes=true"][rng.below(3) as usize];
@@ -219,13 +216,12 @@ fn check(seed: u64) -> (usize, usize) {
     let timed = |it: &Fault| format!("{}\nrun {}ms\n", it.command(1), rng.between((100, 2_500)));
     let script = start.script(&(String::from_iter(faults.iter().map(timed)) + "run 3s"));
     // Some faults exclude each other, such as the pause of a node that is down.
-    let Ok(played) = script::play(&script, &Default::default()) else { return (0, 0) };
+    let Ok(played) = script::play(&script, &Default::default()) else { return 0 };
     let mut run = played.timeline;
     let history = history(&run, Depth::Etcd);
     let view = history.view(&run, Locale::EN, Depth::Etcd);
     let mut periods = view.rows(0..history.rows_until(run.len()), run.len());
     periods.retain(|(_, row)| row.times.is_some());
-    let mut unexplained = 0;
     for (number, (_, row)) in periods.iter().enumerate() {
         let cause = row.reason.as_deref().unwrap_or_default();
         // Such a period points to a row, whose reason has its own oracle.
@@ -254,10 +250,7 @@ fn check(seed: u64) -> (usize, usize) {
             );
             named.truncate(1);
         }
-        if named.is_empty() {
-            unexplained += 1;
-            continue;
-        }
+        assert!(!named.is_empty(), "{cause:?} names no fault in\n{script}");
         let replay = start.resembling(&run, cause, &named, write.node);
         let context = format!("{cause:?} names {named:?} in\n{script}\n{replay:?}");
         assert!(replay.suffers(harm, &named), "too few: {context}");
@@ -266,15 +259,13 @@ fn check(seed: u64) -> (usize, usize) {
             assert!(!replay.suffers(harm, &fewer), "{fewer:?} are enough: {context}");
         }
     }
-    (periods.len(), unexplained)
+    periods.len()
 }
 
 #[test]
 fn the_faults_that_a_period_names_reproduce_it_and_no_fewer_do() {
     let counts = sweep::map(sweep::seeds(200).chain([289, 368]), check);
-    let periods: usize = counts.iter().map(|(periods, _)| periods).sum();
-    let unexplained: usize = counts.iter().map(|(_, unexplained)| unexplained).sum();
-    assert!(unexplained <= periods / PERIODS_PER_UNEXPLAINED, "{unexplained} name no fault");
+    let periods: usize = counts.iter().sum();
     println!("{periods} periods in {} runs", counts.len());
     assert!(2 * periods > counts.len(), "only {periods} periods");
 }
