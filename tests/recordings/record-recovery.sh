@@ -4,7 +4,7 @@
 # Writes OUT/PROCEDURE/{before,after}/{logs,data}, the acknowledged keys (`acknowledged.txt`) and
 # those that the recovery lost (`lost.txt`). Requires etcd and etcdctl 3.4, and curl. The members
 # listen on 127.48.NET.0/24. NET and FLAGS can be set in the environment.
-# The recoveries use no flag that the advice (`text/bilingual/src/procedure.rs`) omits.
+# The recoveries use no flag that the advice (`text/catalogues/src/procedure.rs`) omits.
 # To try a different recovery by hand, source this file and call `resume OUT/PROCEDURE`.
 NET=${NET:-0} FLAGS=${FLAGS:---logger=zap}
 declare -A PID

@@ -13,7 +13,6 @@ use std::path::{Path, PathBuf};
 use std::time::{SystemTime, UNIX_EPOCH};
 
 mod json;
-mod templates;
 mod text;
 
 /// The size of the chunks in which files are read.

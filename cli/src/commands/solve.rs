@@ -3,6 +3,7 @@ use crate::error::CliError;
 use crate::files;
 use crate::outcome::Outcome;
 use crate::output;
+use catalogues::puzzle::command as templates;
 use clap::{Args, ValueEnum};
 use puzzle::Picture;
 use puzzle::report::{self, Language};
@@ -10,14 +11,6 @@ use std::path::{Path, PathBuf};
 
 mod json;
 mod proof;
-
-bilingual::templates! {
-    const SCRIPT_ONLY = {
-        en: "--elect, --commit, --overwrite and --start print a script, so remove --format",
-        zh: "--elect、--commit、--overwrite 和 --start 输出的是脚本，请去掉 --format",
-    };
-    const NOTE = { en: "note: ", zh: "提示：" };
-}
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
@@ -49,7 +42,7 @@ pub(crate) fn run(options: &Options, language: Language) -> Result<Outcome, CliE
         (None | Some(Format::Script), true) => Format::Script,
         (Some(format), false) => format,
         (Some(_), true) => {
-            let message = SCRIPT_ONLY.get(language);
+            let message = templates::SCRIPT_ONLY.get(language);
             return Err(CliError::Usage((*message).to_owned()));
         }
     };
@@ -74,7 +67,7 @@ fn read_picture(path: &Path, language: Language) -> Result<Picture, CliError> {
     })?;
     for note in &parsed.notes {
         let message = report::remark(&note.reading, language);
-        eprintln!("{name}:{}: {}{message}", note.line, NOTE.get(language));
+        eprintln!("{name}:{}: {}{message}", note.line, templates::NOTE.get(language));
     }
     Ok(parsed.picture)
 }

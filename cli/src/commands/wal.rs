@@ -5,30 +5,18 @@ use crate::files;
 use crate::outcome::Outcome;
 use crate::{output, table};
 use bilingual::Language;
+use catalogues::logs::wal_command as templates;
 use clap::{Args, ValueEnum};
 use etcd_wal::{Cluster, Member, Reader};
 use serde_json::{Value, json};
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
-bilingual::templates! {
-    const LOGS_MATCH = { en: "All logs match up to index {index}.", zh: "所有日志在索引 {index} 及之前一致。" };
-    const MEMBER = { en: "member", zh: "成员" };
-    const TERM = { en: "term", zh: "任期" };
-    const VOTE = { en: "vote", zh: "投票" };
-    const COMMIT = { en: "commit", zh: "提交索引" };
-    const SNAPSHOT = { en: "snapshot", zh: "快照" };
-    const ENTRIES = { en: "entries", zh: "日志条目" };
-    const INDEX = { en: "index", zh: "索引" };
-    const INDEX_RANGE = { en: "{first} to {last}", zh: "{first} 至 {last}" };
-    const NO_OP = { en: "(no-op)", zh: "(空条目)" };
-}
-
 #[derive(Debug, Args)]
 pub(crate) struct Options {
     /// Each member's data directory or its files, optionally compressed as `.gz`, `.tar.gz` or
     /// `.zip`. With `-`, standard input is read as an archive or as one WAL file.
-    #[arg(required = true, value_name = "MEMBER")]
+    #[arg(required = true, value_name = "templates::MEMBER")]
     members: Vec<PathBuf>,
     /// The output format.
     #[arg(long, value_enum, default_value_t = Format::Text)]
@@ -123,7 +111,7 @@ fn comparison_text(cluster: &Cluster, language: Language) -> String {
     let _ = writeln!(text, "\n{}", state_table(cluster, language));
     if cluster.members.len() > 1 {
         let args = bilingual::Args::new().text("index", cluster.agree);
-        let _ = writeln!(text, "{}\n", LOGS_MATCH.format(language, &args));
+        let _ = writeln!(text, "{}\n", templates::LOGS_MATCH.format(language, &args));
     }
     text + &entry_table(cluster, language)
 }
@@ -132,15 +120,22 @@ fn comparison_text(cluster: &Cluster, language: Language) -> String {
 fn state_table(cluster: &Cluster, language: Language) -> String {
     let members = &cluster.members;
     let mut rows = vec![
-        [MEMBER, TERM, VOTE, COMMIT, SNAPSHOT, ENTRIES]
-            .map(|heading| heading.get(language).to_string())
-            .to_vec(),
+        [
+            templates::MEMBER,
+            templates::TERM,
+            templates::VOTE,
+            templates::COMMIT,
+            templates::SNAPSHOT,
+            templates::ENTRIES,
+        ]
+        .map(|heading| heading.get(language).to_string())
+        .to_vec(),
     ];
     rows.extend(members.iter().map(|member| {
         let vote = Some(member.state.vote).filter(|vote| *vote != 0);
         let range =
             bilingual::Args::new().text("first", member.first()).text("last", member.last().index);
-        let entries = INDEX_RANGE.format(language, &range);
+        let entries = templates::INDEX_RANGE.format(language, &range);
         let numbers = [member.state.commit, member.snapshot.index].map(|number| number.to_string());
         let [commit, snapshot] = numbers;
         let vote = vote.map_or("-".to_owned(), |vote| cluster.name(vote));
@@ -152,7 +147,7 @@ fn state_table(cluster: &Cluster, language: Language) -> String {
 /// Returns a table with the members' entries side by side. `…` replaces omitted indexes.
 fn entry_table(cluster: &Cluster, language: Language) -> String {
     let members = &cluster.members;
-    let mut rows = vec![vec![INDEX.get(language).to_string()]];
+    let mut rows = vec![vec![templates::INDEX.get(language).to_string()]];
     rows[0].extend(members.iter().map(|member| member.name.clone()));
     let mut before = None;
     for index in cluster.notable_indexes() {
@@ -161,7 +156,9 @@ fn entry_table(cluster: &Cluster, language: Language) -> String {
         }
         before = Some(index);
         let entry = |member: &Member| match cluster.entry(member, index) {
-            Some((term, text)) if text.is_empty() => format!("{term} {}", NO_OP.get(language)),
+            Some((term, text)) if text.is_empty() => {
+                format!("{term} {}", templates::NO_OP.get(language))
+            }
             Some((term, text)) => format!("{term} {text}"),
             None => "-".to_owned(),
         };

@@ -7,6 +7,7 @@ use crate::event::{Event, EventKind, LineLocation};
 use crate::finding::{Finding, FindingKind};
 use crate::message::contains;
 use bilingual::{Args, Language, Localized};
+use catalogues::logs::topics as templates;
 use std::mem::discriminant;
 use topics::TOPICS;
 
@@ -28,7 +29,7 @@ impl Note {
         if let Some(line) = &self.line {
             args = args.text("line", line);
         }
-        topics::NOTE.format(language, &args)
+        templates::NOTE.format(language, &args)
     }
 }
 
@@ -53,7 +54,7 @@ impl Excerpt {
     pub(crate) fn notes(&self, analysis: &Analysis, has_etcd_lines: bool) -> Vec<Note> {
         let general = |template| Note { template, line: None };
         if !analysis.leaders.is_empty() && !analysis.has_timestamps() {
-            return vec![general(topics::NO_TIMESTAMPS)];
+            return vec![general(templates::NO_TIMESTAMPS)];
         }
         if !analysis.leaders.is_empty() || analysis.findings.iter().any(names_a_cause) {
             return Vec::new();
@@ -66,7 +67,7 @@ impl Excerpt {
                     && topic.phrases.iter().any(|phrase| contains(line, phrase))
             });
             if let Some(topic) = topic
-                && !(topic.meaning == topics::OTHER_SERVER_LINE && reported.contains(location))
+                && !(topic.meaning == templates::OTHER_SERVER_LINE && reported.contains(location))
                 && !notes.iter().any(|note| note.template == topic.meaning)
             {
                 notes.push(Note {
@@ -79,9 +80,9 @@ impl Excerpt {
             return notes;
         }
         if notes.is_empty() && analysis.findings.is_empty() {
-            notes.push(general(topics::NOTHING_RECOGNIZED));
+            notes.push(general(templates::NOTHING_RECOGNIZED));
         }
-        notes.push(general(topics::NEEDED_LINES));
+        notes.push(general(templates::NEEDED_LINES));
         notes
     }
 }

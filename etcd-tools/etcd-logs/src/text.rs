@@ -1,11 +1,13 @@
 //! Turns the results of the analysis into English and Chinese text.
 mod advice;
 mod caveats;
+mod destructive_advice;
 mod explanation;
+mod findings;
 mod format;
 mod recovery;
 mod summary;
-mod templates;
+mod unpack;
 
 pub use format::duration;
 pub use summary::Downtime;

@@ -5,6 +5,7 @@ use crate::log::Entry;
 use crate::member::Member;
 use crate::reader::MAX_MEMBERS;
 use bilingual::Localized;
+use catalogues::logs::wal_words::FIXED_MEMBERSHIP;
 use raft_core::raftpb::{ConfChangeSingle, conf_changes_to_string};
 use raft_core::{ConfState, Index, NodeId};
 use std::fmt::Write;
@@ -30,13 +31,6 @@ enum Membership {
     Fixed(ConfState),
 }
 
-/// The comment that explains [`Membership::Fixed`].
-const FIXED_MEMBERSHIP_NOTE: Localized = Localized {
-    en: " These membership changes cannot be simulated, so all nodes start with the current \
-         membership.",
-    zh: "这些成员变更无法模拟，因此所有节点都使用当前的成员配置。",
-};
-
 impl NodeNumbers {
     /// Returns the node number of a member, counting from 1. A new member gets the next number.
     fn get_or_assign(&mut self, id: NodeId) -> NodeId {
@@ -60,8 +54,8 @@ impl Cluster {
         let is_forced = newest.iter().any(|newest| self.forced_start(newest).is_some());
         if nodes.0.len() > MAX_MEMBERS || is_forced && !self.has_fork() {
             (disks, nodes) = self.disk_commands(&Membership::Fixed(self.simulated_config()));
-            en += FIXED_MEMBERSHIP_NOTE.en;
-            zh += FIXED_MEMBERSHIP_NOTE.zh;
+            en += FIXED_MEMBERSHIP.en;
+            zh += FIXED_MEMBERSHIP.zh;
         }
         let names: Vec<_> =
             (1..).zip(&nodes.0).map(|(node, id)| format!("n{node} = {}", self.name(*id))).collect();

@@ -1,4 +1,4 @@
-//! All sentences of this crate in English and Chinese, by topic, and the helpers that they share.
+//! Chooses and fills the sentences of this crate, by topic, with the helpers that they share.
 mod advice;
 mod caveats;
 mod defects;
@@ -10,16 +10,9 @@ pub(crate) use verdict::{absent_members, removed_members, with_incomplete_copies
 
 use crate::member::Member;
 use bilingual::{Args, Localized};
+use catalogues::logs::wal_words as templates;
 
 type Text = Localized<String>;
-
-bilingual::templates! {
-    const AND = { en: "{first} and {last}", zh: "{first}、{last}" };
-    const OR = { en: "{first} or {last}", zh: "{first} 或 {last}" };
-    const AND_SEPARATOR = { en: ", ", zh: "、" };
-    const OR_SEPARATOR = { en: ", ", zh: " 或 " };
-    const LAST_ENTRIES = { en: "last {count|entry|{count} entries}", zh: "最后 {count} 个条目" };
-}
 
 /// The numbers that English text spells out.
 const NUMBER_NAMES: [&str; 10] =
@@ -38,7 +31,7 @@ fn with_entry_count(args: Args, count: u64) -> Args {
         zh: count.to_string(),
     };
     let args = args.counted("count", number, count);
-    let last_entries = LAST_ENTRIES.format_both(&args);
+    let last_entries = templates::LAST_ENTRIES.format_both(&args);
     args.localized("last_entries", last_entries)
 }
 
@@ -48,12 +41,12 @@ fn names(members: &[&Member]) -> Vec<String> {
 
 /// Formats a list as "a, b and c".
 fn and_list(items: &[String]) -> Text {
-    join_list(items, AND_SEPARATOR, AND)
+    join_list(items, templates::AND_SEPARATOR, templates::AND)
 }
 
 /// Formats a list as "a, b or c".
 fn or_list(items: &[String]) -> Text {
-    join_list(items, OR_SEPARATOR, OR)
+    join_list(items, templates::OR_SEPARATOR, templates::OR)
 }
 
 /// Joins `items` with `separator`, and attaches the last one with the template `conjunction`.

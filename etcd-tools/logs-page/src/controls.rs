@@ -1,9 +1,9 @@
 //! Renders the header and the footer, which hold the page's controls.
 use crate::markup::{to_html, to_plain_html};
 use crate::page::{Page, Screen};
-use crate::templates;
 use crate::time::Zone;
 use bilingual::{Args, Localized};
+use catalogues::logs::page as templates;
 
 const LOGO: &str = "<svg width=\"20\" height=\"20\" aria-hidden=\"true\"><circle cx=\"10\" cy=\"4\" r=\"3\" fill=\"currentColor\"/>\
     <circle cx=\"4\" cy=\"15\" r=\"3\"/><circle cx=\"16\" cy=\"15\" r=\"3\"/><path d=\"M8.6 6.6 5.3 12.4M11.4 6.6l3.3 5.8\"/></svg>";

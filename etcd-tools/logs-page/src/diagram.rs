@@ -2,7 +2,7 @@
 //! the members. All lengths are in pixels.
 use crate::geometry::{BOTTOM_MARGIN, Geometry, RIGHT_MARGIN, TOP_MARGIN};
 use crate::page::Page;
-use crate::templates;
+use catalogues::logs::page as templates;
 use etcd_logs::{FindingKind, Gap, VoteOutcome, duration};
 use std::fmt::Write;
 

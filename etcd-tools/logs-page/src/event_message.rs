@@ -1,8 +1,8 @@
 //! Chooses the one-sentence message that describes a log event.
 use crate::lookup::Lookup;
-use crate::templates;
 use crate::totals::count_members;
 use bilingual::{Args, Localized};
+use catalogues::logs::page as templates;
 use etcd_logs::{Analysis, Event, EventKind, Failure, Language, Role, Time, VoteOutcome, duration};
 
 /// A template and its arguments, apart from the member that logged the event.

@@ -3,8 +3,8 @@ use crate::lesson::lesson_for;
 use crate::link::script_link;
 use crate::markup::{escape, to_html};
 use crate::page::Page;
-use crate::templates;
 use bilingual::{Args, Localized};
+use catalogues::logs::page as templates;
 use etcd_logs::{Certainty, Finding, LineLocation, Member, Note};
 use std::ops::Range;
 

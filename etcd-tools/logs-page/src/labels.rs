@@ -2,8 +2,8 @@
 use crate::geometry::{Geometry, LABEL_X};
 use crate::markup::{escape, to_plain_html};
 use crate::page::Page;
-use crate::templates;
 use bilingual::Args;
+use catalogues::logs::page as templates;
 use etcd_logs::{Role, Time, VoteOutcome};
 use std::cmp::Ordering;
 use std::fmt::Write;

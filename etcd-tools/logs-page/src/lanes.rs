@@ -2,8 +2,8 @@
 //! lengths are in pixels.
 use crate::geometry::Geometry;
 use crate::page::Page;
-use crate::templates;
 use bilingual::Args;
+use catalogues::logs::page as templates;
 use etcd_logs::{Role, Span, duration};
 use std::fmt::Write;
 

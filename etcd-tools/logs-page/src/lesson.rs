@@ -1,6 +1,6 @@
 //! Maps each kind of finding to the lesson that explains its background.
-use crate::templates;
 use bilingual::Localized;
+use catalogues::logs::page as templates;
 use etcd_logs::FindingKind;
 
 /// A link to a built-in lesson.

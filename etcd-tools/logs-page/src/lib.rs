@@ -20,7 +20,6 @@ mod members;
 mod page;
 mod report;
 mod start;
-mod templates;
 mod time;
 mod totals;
 mod view;

@@ -3,8 +3,8 @@
 use crate::link::script_link;
 use crate::markup::escape;
 use crate::page::{Page, Screen};
-use crate::templates;
 use bilingual::{Args, Localized};
+use catalogues::logs::page as templates;
 use etcd_wal::{Cluster, Member, Reader};
 
 /// The length in bytes from which a note scrolls, so that a long list of keys does not push the

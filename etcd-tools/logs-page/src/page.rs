@@ -2,10 +2,10 @@
 use crate::event_message::event_text;
 use crate::lookup::Lookup;
 use crate::members::Comparison;
-use crate::templates;
 use crate::time::UtcOffset;
 use crate::view::View;
 use bilingual::{Args, Localized, escape_controls};
+use catalogues::logs::page as templates;
 use etcd_logs::{
     Analysis, Event, EventKind, Language, LineLocation, LogEnd, Note, ReadProgress, Span, Time,
 };

@@ -1,7 +1,7 @@
 //! Formats the times at which a finding occurred, and the finding as plain text to paste in a chat.
 use crate::page::Page;
-use crate::templates;
 use bilingual::Args;
+use catalogues::logs::page as templates;
 use etcd_logs::{Explanation, Finding, FindingKind, Time, duration};
 
 /// A shorter period, in microseconds, is shown without its end time.

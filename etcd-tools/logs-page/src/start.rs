@@ -2,8 +2,8 @@
 use crate::findings_panel::notice_paragraph;
 use crate::markup::escape;
 use crate::page::Page;
-use crate::templates;
 use bilingual::{Args, Localized};
+use catalogues::logs::page as templates;
 
 const BYTES_PER_MEGABYTE: f64 = 1e6;
 

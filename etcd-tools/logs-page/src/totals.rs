@@ -1,8 +1,8 @@
 //! Renders the totals above the diagram: members, elections, time without a leader, final leader.
 use crate::markup::escape;
 use crate::page::Page;
-use crate::templates;
 use bilingual::Args;
+use catalogues::logs::page as templates;
 use etcd_logs::{Analysis, Downtime, FindingKind, duration};
 
 impl Page {

@@ -5,12 +5,9 @@
 
 use crate::{Node, Picture, Puzzle, Term};
 use bilingual::{Language, html::xml_text};
+use catalogues::puzzle::figure as templates;
 use std::collections::BTreeSet;
 use std::fmt::Write;
-
-bilingual::templates! {
-    const INDEX = { en: "index", zh: "索引" };
-}
 
 /// The size of an entry. All lengths are in pixels.
 const CELL_WIDTH: usize = 40;
@@ -60,7 +57,7 @@ pub fn picture_svg(picture: &Picture, language: Language) -> String {
 "##,
         xml_text(&description(picture))
     );
-    let (y, index) = (HEADER_HEIGHT - MARGIN, INDEX.get(language));
+    let (y, index) = (HEADER_HEIGHT - MARGIN, templates::INDEX.get(language));
     let small = format!(r#"y="{y}" font-size="{SMALL_FONT_SIZE}""#);
     let _ = writeln!(svg, r#"<text x="{label_end}" {small} text-anchor="end">{index}</text>"#);
     for column in 0..columns {

@@ -5,48 +5,7 @@ use crate::figure;
 use crate::{EntryFate, Index, Term, report};
 use bilingual::html::xml_text;
 use bilingual::{Args, Language, Localized};
-
-bilingual::templates! {
-    const WORKSHEET = { en: "Raft logs: worksheet", zh: "Raft 日志：练习" };
-    const KEY = { en: "Raft logs: answer key", zh: "Raft 日志：答案" };
-    const EXERCISE = { en: "Exercise {seed} ({level})", zh: "练习 {seed}（{level}）" };
-    const EASY = { en: "easy", zh: "简单" };
-    const MEDIUM = { en: "medium", zh: "中等" };
-    const HARD = { en: "hard", zh: "困难" };
-    const NAME = { en: "Name: ", zh: "姓名：" };
-    const INTRODUCTION = {
-        en: "The figure shows the logs of a cluster of {nodes} nodes. The number in each entry is \
-             its term. Assume Raft as in the paper, with a fixed membership. A new leader need not \
-             append an entry, so there may have been later terms than those shown.",
-        zh: "下图是一个 {nodes} 节点集群的日志，每个条目中的数字是它的任期。\
-             以论文中的 Raft 为准，成员固定。新领导者不一定追加条目，所以可能有过比图中更高的任期。",
-    };
-    const YES = { en: "Yes", zh: "能" };
-    const NO = { en: "No", zh: "不能" };
-    const JUSTIFY = {
-        en: "If yes, name a possible leader for each term. If no, explain why, and skip questions 2 \
-             and 3.",
-        zh: "如果能，请写出每个任期可能的领导者。如果不能，请说明原因，并跳过第 2、3 题。",
-    };
-    const ELECTIONS = { en: "Who can win the next election?", zh: "谁能赢得下一次选举？" };
-    const RESTART = {
-        en: "Every node has just restarted as a follower, and no message is in flight. Mark every node \
-             that can win.",
-        zh: "所有节点都刚以跟随者身份重启，且没有消息在传输中。请勾选所有能当选的节点。",
-    };
-    const ENTRIES = { en: "What can become of each entry?", zh: "每个日志条目的结局可能是什么？" };
-    const FATES = {
-        en: "An entry is safe if every possible future leader has it, lost if none has it, and \
-             otherwise undecided. Consider all future elections, not only the next one.",
-        zh: "今后可能当选的领导者都有的条目是安全的，都没有的条目必将丢失，其余条目未定。\
-             请考虑今后的所有选举，而不只是下一次。",
-    };
-    const INDEX = { en: "index", zh: "索引" };
-    const TERM = { en: "term", zh: "任期" };
-    const ONLINE = { en: "Answer online: ", zh: "在线作答：" };
-    const SOLUTION = { en: "Open the solution", zh: "打开解答" };
-    const VOTES = { en: "{node} ({count} votes)", zh: "{node}（{count} 票）" };
-}
+use catalogues::puzzle::worksheet as templates;
 
 const STYLE: &str = include_str!("worksheet.css");
 
@@ -69,13 +28,13 @@ pub struct Sheet {
 /// Returns the worksheet, with one printed page per sheet. Nothing on it reveals an answer.
 pub fn questions(sheets: &[Sheet], language: Language) -> String {
     let pages = sheets.iter().map(|sheet| question_page(sheet, language));
-    document(WORKSHEET, &String::from_iter(pages), language)
+    document(templates::WORKSHEET, &String::from_iter(pages), language)
 }
 
 /// Returns the answer key, with several sheets per printed page.
 pub fn key(sheets: &[Sheet], language: Language) -> String {
     let sections = sheets.iter().map(|sheet| key_section(sheet, language));
-    document(KEY, &String::from_iter(sections), language)
+    document(templates::KEY, &String::from_iter(sections), language)
 }
 
 fn document(title: Localized, body: &str, language: Language) -> String {
@@ -99,12 +58,12 @@ fn document(title: Localized, body: &str, language: Language) -> String {
 
 fn header(exercise: &Exercise, student: &str, language: Language) -> String {
     let level = match exercise.level {
-        Level::Easy => EASY,
-        Level::Medium => MEDIUM,
-        Level::Hard => HARD,
+        Level::Easy => templates::EASY,
+        Level::Medium => templates::MEDIUM,
+        Level::Hard => templates::HARD,
     };
     let args = Args::new().text("seed", exercise.seed);
-    let title = EXERCISE.format(language, &args.text("level", level.get(language)));
+    let title = templates::EXERCISE.format(language, &args.text("level", level.get(language)));
     format!("<header><h1>{title}</h1><p>{student}</p></header>")
 }
 
@@ -117,21 +76,24 @@ fn question_page(sheet: &Sheet, language: Language) -> String {
     let nodes = puzzle.nodes.iter().map(|node| choice(&node.label));
     let link = sheet.page_url.as_ref().map(|page| {
         let url = xml_text(&format!("{page}{}", exercise.link(None)));
-        format!(r#"<p class="link">{}<a href="{url}">{url}</a></p>"#, text(ONLINE))
+        format!(r#"<p class="link">{}<a href="{url}">{url}</a></p>"#, text(templates::ONLINE))
     });
     let parts = [
-        header(exercise, &format!("{}{student}", text(NAME)), language),
-        paragraph(&INTRODUCTION.format(language, &Args::new().text("nodes", puzzle.nodes.len()))),
+        header(exercise, &format!("{}{student}", text(templates::NAME)), language),
+        paragraph(
+            &templates::INTRODUCTION
+                .format(language, &Args::new().text("nodes", puzzle.nodes.len())),
+        ),
         figure::svg(puzzle, language),
         heading(1, report::reachability_question(language)),
-        paragraph(&(choice(text(YES)) + &choice(text(NO)))),
-        paragraph(text(JUSTIFY)),
+        paragraph(&(choice(text(templates::YES)) + &choice(text(templates::NO)))),
+        paragraph(text(templates::JUSTIFY)),
         r#"<div class="line"></div>"#.repeat(ANSWER_LINES),
-        heading(2, text(ELECTIONS)),
-        paragraph(text(RESTART)),
+        heading(2, text(templates::ELECTIONS)),
+        paragraph(text(templates::RESTART)),
         paragraph(&String::from_iter(nodes)),
-        heading(3, text(ENTRIES)),
-        paragraph(text(FATES)),
+        heading(3, text(templates::ENTRIES)),
+        paragraph(text(templates::FATES)),
         fate_table(&exercise.entries(), language, |_, _| CHECK_BOX),
         link.unwrap_or_default(),
     ];
@@ -148,17 +110,18 @@ fn key_section(sheet: &Sheet, language: Language) -> String {
         let winners = key.winners.iter().map(|&node| {
             let args = Args::new().text("node", &puzzle.nodes[node].label);
             let votes = solution.elections[node].voters().len();
-            VOTES.format(language, &args.text("count", votes))
+            templates::VOTES.format(language, &args.text("count", votes))
         });
-        answers += &heading(2, ELECTIONS.get(language));
+        answers += &heading(2, templates::ELECTIONS.get(language));
         answers += &paragraph(&Vec::from_iter(winners).join(language.list_separator()));
-        answers += &heading(3, ENTRIES.get(language));
+        answers += &heading(3, templates::ENTRIES.get(language));
         let mark = |entry: usize, fate| if key.fates[entry] == fate { "×" } else { "" };
         answers += &fate_table(&exercise.entries(), language, mark);
     }
     if let Some(page) = &sheet.page_url {
         let url = xml_text(&format!("{page}{}", exercise.link(Some(&key))));
-        answers += &paragraph(&format!(r#"<a href="{url}">{}</a>"#, SOLUTION.get(language)));
+        answers +=
+            &paragraph(&format!(r#"<a href="{url}">{}</a>"#, templates::SOLUTION.get(language)));
     }
     let student = xml_text(sheet.student.as_deref().unwrap_or_default());
     format!(
@@ -179,8 +142,8 @@ fn fate_table(
         let cells = (0..entries.len()).map(|entry| format!("<td>{}</td>", cell(entry)));
         format!("<tr><th>{name}</th>{}</tr>\n", String::from_iter(cells))
     };
-    let mut rows = row(INDEX.get(language), &|entry| entries[entry].0.to_string());
-    rows += &row(TERM.get(language), &|entry| entries[entry].1.to_string());
+    let mut rows = row(templates::INDEX.get(language), &|entry| entries[entry].0.to_string());
+    rows += &row(templates::TERM.get(language), &|entry| entries[entry].1.to_string());
     for fate in [EntryFate::Safe, EntryFate::Undecided, EntryFate::Lost] {
         let name = report::fate(fate, language);
         rows += &row(name, &|entry| mark(entry, fate).to_owned());

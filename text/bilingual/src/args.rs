@@ -1,5 +1,7 @@
 //! The named values that are inserted into a template.
+use crate::language::Language;
 use crate::localized::Localized;
+use crate::template::Value;
 use std::fmt::Display;
 
 /// The arguments of a template. If a name is added twice, the first value is used.
@@ -8,11 +10,11 @@ use std::fmt::Display;
 pub struct Args(Vec<Arg>);
 
 #[derive(Clone, Debug)]
-pub(crate) struct Arg {
+struct Arg {
     name: &'static str,
-    pub(crate) text: Localized<String>,
+    text: Localized<String>,
     /// The number that selects a plural form. `None` selects the `other` form.
-    pub(crate) count: Option<u64>,
+    count: Option<u64>,
 }
 
 impl Args {
@@ -41,7 +43,7 @@ impl Args {
         self.add(name, value, Some(count))
     }
 
-    /// Adds an empty value if `is_set`, so that `[{name}text]` shows `text` only in that case.
+    /// Adds an empty value if `is_set`, so that `%[%{name}text]` shows `text` only in that case.
     pub fn flag(self, name: &'static str, is_set: bool) -> Self {
         if is_set { self.text(name, "") } else { self }
     }
@@ -57,8 +59,9 @@ impl Args {
         self
     }
 
-    /// Returns the first argument with this name.
-    pub(crate) fn get(&self, name: &str) -> Option<&Arg> {
-        self.0.iter().find(|arg| arg.name == name)
+    /// Returns the value of the first argument with this name.
+    pub(crate) fn value(&self, name: &str, language: Language) -> Option<Value<'_>> {
+        let arg = self.0.iter().find(|arg| arg.name == name)?;
+        Some(Value { text: arg.text.get(language), is_singular: arg.count == Some(1) })
     }
 }

@@ -1,5 +1,7 @@
 //! A value that exists once per language.
+use crate::args::Args;
 use crate::language::Language;
+use crate::template;
 
 /// A text in every language. `Localized` is a template, and `Localized<String>` is formatted text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -16,12 +18,24 @@ impl<T> Localized<T> {
         Self { en: text(Language::English), zh: text(Language::Chinese) }
     }
 
-    /// Returns the text in one language, without interpreting placeholders or escapes.
+    /// Returns the text in one language, without interpreting placeholders.
     pub fn get(&self, language: Language) -> &T {
         match language {
             Language::English => &self.en,
             Language::Chinese => &self.zh,
         }
+    }
+}
+
+impl Localized {
+    /// Fills the template of one language.
+    pub fn format(&self, language: Language, args: &Args) -> String {
+        template::fill(self.get(language), &|name| args.value(name, language))
+    }
+
+    /// Fills the templates of both languages.
+    pub fn format_both(&self, args: &Args) -> Localized<String> {
+        Localized::from_fn(|language| self.format(language, args))
     }
 }
 

@@ -1,111 +1,125 @@
-//! Formats templates, and checks that their translations agree.
-use crate::args::Args;
-use crate::language::Language;
-use crate::localized::Localized;
-use crate::parse::{Node, parse};
+//! Fills a template with values.
+//!
+//! | Syntax | Meaning |
+//! |---|---|
+//! | `%{name}` | The value of `name`. It is inserted as is, and never read as a template. |
+//! | `%{name\|one\|other}` | `one` if the value of `name` is singular, otherwise `other`. |
+//! | `%[text]` | An optional part, which is left out if a value that it uses is missing. |
+//!
+//! Plural forms and optional parts can contain placeholders.
 use std::collections::BTreeSet;
-use std::fmt;
 
-/// A mistake in a template, as found by [`Localized::check`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TemplateError {
-    /// The template in this language has an unbalanced bracket or a malformed placeholder.
-    Syntax(Language),
-    /// Only one language has the placeholder with this name.
-    UnmatchedPlaceholder(&'static str),
+/// What a placeholder inserts.
+#[derive(Clone, Copy, Debug)]
+pub struct Value<'a> {
+    /// The inserted text.
+    pub text: &'a str,
+    /// Whether it selects the first of two plural forms.
+    pub is_singular: bool,
 }
 
-impl fmt::Display for TemplateError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Syntax(language) => write!(f, "the {language:?} template has invalid syntax"),
-            Self::UnmatchedPlaceholder(name) => write!(f, "only one language uses {{{name}}}"),
-        }
-    }
+/// Returns `template` with the values that `value_of` finds by name. A missing value outside an
+/// optional part panics in debug builds, and inserts nothing otherwise.
+pub fn fill<'a>(template: &str, value_of: &dyn Fn(&str) -> Option<Value<'a>>) -> String {
+    let filled = Reader { rest: template, value_of }.part(None).unwrap_or_default();
+    debug_assert!(filled.is_complete, "a value is missing, or a bracket, in {template:?}");
+    filled.text
 }
 
-impl std::error::Error for TemplateError {}
-
-impl Localized {
-    /// Formats the template in one language. A template with invalid syntax is returned as is.
-    pub fn format(&self, language: Language, args: &Args) -> String {
-        let template = *self.get(language);
-        let Some(nodes) = parse(template) else {
-            return template.to_owned();
-        };
-        let mut output = String::new();
-        render(&nodes, language, args, &mut output);
-        output
-    }
-
-    /// Formats the template in both languages.
-    pub fn format_both(&self, args: &Args) -> Localized<String> {
-        Localized::from_fn(|language| self.format(language, args))
-    }
-
-    /// Checks that both templates are valid and insert the same placeholders. A name that only
-    /// selects a plural form does not count, because Chinese has no plural forms.
-    ///
-    /// # Errors
-    ///
-    /// Returns the first mistake found.
-    pub fn check(&self) -> Result<(), TemplateError> {
-        let placeholders = |language| {
-            let nodes = parse(self.get(language)).ok_or(TemplateError::Syntax(language))?;
-            let mut names = BTreeSet::new();
-            collect_placeholders(&nodes, &mut names);
-            Ok(names)
-        };
-        let english = placeholders(Language::English)?;
-        let chinese = placeholders(Language::Chinese)?;
-        match english.symmetric_difference(&chinese).next() {
-            Some(name) => Err(TemplateError::UnmatchedPlaceholder(name)),
-            None => Ok(()),
-        }
-    }
+/// Returns the names whose values a template inserts, or `None` if it leaves a bracket open. A name
+/// that only selects a plural form does not count, because Chinese has no plural forms.
+pub fn placeholders(template: &str) -> Option<BTreeSet<&str>> {
+    Reader { rest: template, value_of: &|_| None }.part(None)?;
+    let names = template.split("%{").skip(1).filter_map(|rest| {
+        let end = rest.find(['|', '}'])?;
+        rest[end..].starts_with('}').then(|| &rest[..end])
+    });
+    Some(names.collect())
 }
 
-/// Appends the formatted nodes to `output`. Returns whether every required argument was present.
-fn render(nodes: &[Node], language: Language, args: &Args, output: &mut String) -> bool {
-    let mut is_complete = true;
-    for node in nodes {
-        match node {
-            Node::Literal(text) => output.push_str(text),
-            Node::Placeholder(name) => match args.get(name) {
-                Some(arg) => output.push_str(arg.text.get(language)),
-                None => {
-                    output.extend(["{", name, "}"]);
-                    is_complete = false;
-                }
-            },
-            Node::Plural { name, one, other } => {
-                let arg = args.get(name);
-                let is_one = arg.is_some_and(|arg| arg.count == Some(1));
-                let form = if is_one { one } else { other };
-                is_complete &= render(form, language, args, output) && arg.is_some();
-            }
-            Node::Optional(part) => {
-                let start = output.len();
-                if !render(part, language, args, output) {
-                    output.truncate(start);
-                }
+/// Returns whether a character is Chinese, including Chinese punctuation.
+pub fn is_chinese(character: char) -> bool {
+    // The CJK blocks start here. Earlier characters include English punctuation, such as ’.
+    character >= '\u{2e80}'
+}
+
+/// A filled part of a template.
+#[derive(Default)]
+struct Filled {
+    text: String,
+    /// Whether it has every value that it needs.
+    is_complete: bool,
+}
+
+struct Reader<'r, 'a> {
+    /// The part of the template that has not been read yet.
+    rest: &'r str,
+    value_of: &'r dyn Fn(&str) -> Option<Value<'a>>,
+}
+
+impl<'r> Reader<'r, '_> {
+    /// Reads up to and including the character `end`, or else to the end of the template. Returns
+    /// `None` if that character never comes.
+    fn part(&mut self, end: Option<char>) -> Option<Filled> {
+        let mut filled = Filled { text: String::new(), is_complete: true };
+        loop {
+            let (literal, special) = self.take_until(&|it| it == '%' || Some(it) == end);
+            filled.push(literal);
+            if special != Some('%') {
+                return (special == end).then_some(filled);
+            } else if self.skip('{') {
+                self.placeholder(&mut filled)?;
+            } else if self.skip('[') {
+                let optional = self.part(Some(']'))?;
+                filled.push(if optional.is_complete { &optional.text } else { "" });
+            } else {
+                filled.push("%");
             }
         }
     }
-    is_complete
+
+    /// Reads a placeholder from its name on, and adds its value or its plural form to `filled`.
+    fn placeholder(&mut self, filled: &mut Filled) -> Option<()> {
+        let (name, separator) = self.take_until(&|it| matches!(it, '|' | '}'));
+        let value = (self.value_of)(name);
+        filled.is_complete &= value.is_some();
+        if separator? == '}' {
+            filled.push(value.map_or("", |it| it.text));
+        } else {
+            let (one, other) = (self.part(Some('|'))?, self.part(Some('}'))?);
+            let form = if value.is_some_and(|it| it.is_singular) { one } else { other };
+            filled.is_complete &= form.is_complete;
+            filled.push(&form.text);
+        }
+        Some(())
+    }
+
+    /// Reads up to and including the first delimiter. Returns the text before it, and the delimiter
+    /// unless the template has ended first.
+    fn take_until(&mut self, is_delimiter: &dyn Fn(char) -> bool) -> (&'r str, Option<char>) {
+        let end = self.rest.find(is_delimiter).unwrap_or(self.rest.len());
+        let (text, mut after) = (&self.rest[..end], self.rest[end..].chars());
+        let delimiter = after.next();
+        self.rest = after.as_str();
+        (text, delimiter)
+    }
+
+    /// Reads the next character if it is `expected`, and returns whether it was.
+    fn skip(&mut self, expected: char) -> bool {
+        self.rest.strip_prefix(expected).map(|rest| self.rest = rest).is_some()
+    }
 }
 
-/// Adds the name of every placeholder in `nodes`, at any depth, to `names`.
-fn collect_placeholders<'a>(nodes: &[Node<'a>], names: &mut BTreeSet<&'a str>) {
-    for node in nodes {
-        match node {
-            Node::Literal(_) => {}
-            Node::Placeholder(name) => names.extend([*name]),
-            Node::Plural { one, other, .. } => {
-                collect_placeholders(one, names);
-                collect_placeholders(other, names);
-            }
-            Node::Optional(part) => collect_placeholders(part, names),
+impl Filled {
+    /// Appends a piece. A Chinese template has spaces around a placeholder for the sake of Latin
+    /// letters and digits, but none belongs between two Chinese characters.
+    fn push(&mut self, piece: &str) {
+        let (start, end) = (self.text.trim_end_matches(' '), piece.trim_start_matches(' '));
+        if start.ends_with(is_chinese) && end.starts_with(is_chinese) {
+            self.text.truncate(start.len());
+            self.text.push_str(end);
+        } else {
+            self.text.push_str(piece);
         }
     }
 }

@@ -1,10 +1,11 @@
 //! Tests the template syntax through the public API.
-use bilingual::{Args, Language, Localized, TemplateError};
+use bilingual::template::placeholders;
+use bilingual::{Args, Language, Localized};
 
-bilingual::templates! {
-    const FILES = { en: "{count|one file|{count} files}", zh: "{count} 个文件" };
-    const LACKS = { en: "{members} {members|lacks|lack} it", zh: "{members} 缺少它" };
-}
+const FILES: Localized =
+    Localized { en: "%{count|one file|%{count} files}", zh: "%{count} 个文件" };
+const LACKS: Localized =
+    Localized { en: "%{members} %{members|lacks|lack} it", zh: "%{members} 缺少它" };
 
 fn english(template: &'static str, args: &Args) -> String {
     Localized::from_fn(|_| template).format(Language::English, args)
@@ -13,16 +14,16 @@ fn english(template: &'static str, args: &Args) -> String {
 #[test]
 fn inserts_arguments_by_name() {
     let args = Args::new().text("a", 1).text("b", "x").text("a", 2);
-    assert_eq!(english("{b} {a} {b}", &args), "x 1 x");
+    assert_eq!(english("%{b} %{a} %{b}", &args), "x 1 x");
 }
 
 #[test]
 fn never_parses_a_value() {
-    let value = r"{b} [{c}] {b|x|y} \[ ]}";
+    let value = "%{b} %[%{c}] %{b|x|y} ]}";
     let args = Args::new().text("a", value).text("b", "no");
-    assert_eq!(english("{a}", &args), value);
-    assert_eq!(english("[{a}]", &args), value);
-    assert_eq!(english("{b|x|{a}}", &args), value);
+    assert_eq!(english("%{a}", &args), value);
+    assert_eq!(english("%[%{a}]", &args), value);
+    assert_eq!(english("%{b|x|%{a}}", &args), value);
 }
 
 #[test]
@@ -48,35 +49,36 @@ fn a_list_selects_the_plural_form_by_its_length() {
 #[test]
 fn omits_an_optional_part_with_a_missing_argument() {
     let args = Args::new().text("a", 1).flag("on", true).flag("off", false);
-    assert_eq!(english("x[ {a}][ {a} {b}][ {b|y|z}].", &args), "x 1.");
-    assert_eq!(english("[{a}[ {b}]!]", &args), "1!");
-    assert_eq!(english("[{on}yes][{off}no]", &args), "yes");
+    assert_eq!(english("x%[ %{a}]%[ %{a} %{b}]%[ %{b|y|z}].", &args), "x 1.");
+    assert_eq!(english("%[%{a}%[ %{b}]!]", &args), "1!");
+    assert_eq!(english("%[%{on}yes]%[%{off}no]", &args), "yes");
 }
 
 #[test]
-fn shows_a_required_placeholder_without_an_argument() {
-    assert_eq!(english("a {b} c", &Args::new()), "a {b} c");
+#[should_panic = "a value is missing"]
+fn a_required_placeholder_needs_its_value() {
+    english("a %{b} c", &Args::new());
 }
 
 #[test]
-fn a_backslash_escapes_the_next_character() {
-    assert_eq!(english(r"\{a\} \[b\] \\ | \。", &Args::new()), r"{a} [b] \ | 。");
+fn brackets_and_percent_signs_are_text_unless_they_start_a_placeholder() {
+    assert_eq!(english("{a} [b] | %{c}% %", &Args::new().text("c", 5)), "{a} [b] | 5% %");
 }
 
 #[test]
-fn check_reports_invalid_syntax() {
-    for zh in ["{", "}", "{}", "{a", "{a b}", "{a|b}", "[a", "a]", "[{a]}", "\\"] {
-        let template = Localized { en: "", zh };
-        let error = TemplateError::Syntax(Language::Chinese);
-        assert_eq!(template.check(), Err(error), "{zh}");
-        assert_eq!(template.format(Language::Chinese, &Args::new()), zh);
+fn no_space_remains_between_two_chinese_characters() {
+    let filled = |name| english("由 %{name} 提交", &Args::new().text("name", name));
+    assert_eq!([filled("n1"), filled("领导者")], ["由 n1 提交", "由领导者提交"]);
+}
+
+#[test]
+fn a_template_with_an_open_bracket_is_invalid() {
+    for template in ["%{", "%{a", "%{a|b}", "%[a", "%[%{a]"] {
+        assert_eq!(placeholders(template), None, "{template}");
     }
 }
 
 #[test]
-fn check_reports_a_placeholder_in_only_one_language() {
-    for (en, zh) in [("{a}", ""), ("", "[{a}]"), ("{n|{a}|x}", "")] {
-        let error = TemplateError::UnmatchedPlaceholder("a");
-        assert_eq!(Localized { en, zh }.check(), Err(error), "{en} {zh}");
-    }
+fn a_name_that_only_selects_a_plural_form_is_no_placeholder() {
+    assert_eq!(placeholders("%{a} %[%{b}] %{n|%{c}|x}"), Some(["a", "b", "c"].into()));
 }

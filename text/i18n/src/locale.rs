@@ -3,6 +3,7 @@
 //! Every visible text has a key in `text/i18n/locales/`, and the code contains no text. The web app
 //! fetches only the file of its language.
 use crate::keys::{self, Key};
+use bilingual::template::{self, Value};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
@@ -169,29 +170,13 @@ impl Locale {
         vec![word.to_owned(), replaced]
     }
 
-    /// Replaces each `%{name}` in `text` with its value from `args`. Values are not searched for
-    /// placeholders. A placeholder without a value panics in debug builds and is removed otherwise.
-    ///
-    /// `%{name|one|other}` becomes `one` if the value is 1 or a single node, such as `n3`, and
-    /// `other` for any other value.
+    /// Fills a [`template`] with `args`. A value is singular if it is 1 or a single node, such as
+    /// `n3`.
     pub(crate) fn fill_text(self, text: &str, args: &[(&str, String)]) -> String {
-        let mut parts = text.split("%{");
-        let mut filled = parts.next().unwrap_or_default().to_owned();
-        for part in parts {
-            let (name, rest) = part.split_once('}').unwrap_or((part, ""));
-            let (name, forms) = name.split_once('|').unwrap_or((name, ""));
-            let value = args.iter().find(|(key, _)| *key == name);
-            debug_assert!(value.is_some(), "no value for {name} in {text:?}");
-            let value = value.map_or("", |(_, value)| value);
-            let value = match forms.split_once('|') {
-                Some((one, _)) if is_singular(value) => one,
-                Some((_, other)) => other,
-                None => value,
-            };
-            push_closed_up(&mut filled, value);
-            push_closed_up(&mut filled, rest);
-        }
-        filled
+        template::fill(text, &|name| {
+            let (_, text) = args.iter().find(|(key, _)| *key == name)?;
+            Some(Value { text, is_singular: is_singular(text) })
+        })
     }
 }
 
@@ -218,18 +203,6 @@ fn names_of_site_file(json: &str) -> Option<BTreeMap<String, String>> {
     Some(keys::names().map(str::to_owned).zip(texts).collect())
 }
 
-/// Appends a piece of a text. A Chinese text has spaces around a placeholder for the sake of Latin
-/// letters and digits, but none belongs between two Chinese characters.
-fn push_closed_up(text: &mut String, piece: &str) {
-    let (start, end) = (text.trim_end_matches(' '), piece.trim_start_matches(' '));
-    if start.ends_with(is_chinese) && end.starts_with(is_chinese) {
-        text.truncate(start.len());
-        text.push_str(end);
-    } else {
-        text.push_str(piece);
-    }
-}
-
 fn is_singular(value: &str) -> bool {
     let id = value.strip_prefix('n');
     value == "1" || id.is_some_and(|id| id.parse::<u64>().is_ok())
@@ -244,11 +217,6 @@ macro_rules! args {
     ($($name:ident $(= $value:expr)?),* $(,)?) => {
         &[$((stringify!($name), $crate::args!(@value $name $($value)?))),*][..]
     };
-}
-
-pub(crate) fn is_chinese(c: char) -> bool {
-    // The CJK blocks start here. Earlier characters include English punctuation, such as ’.
-    c >= '\u{2e80}'
 }
 
 #[cfg(test)]

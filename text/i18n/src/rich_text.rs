@@ -12,7 +12,7 @@
 
 use crate::Locale;
 use crate::keys::{self, Key};
-use crate::locale::is_chinese;
+use bilingual::template::is_chinese;
 
 /// A run of text with one style.
 #[derive(Clone, Debug, PartialEq, Eq)]

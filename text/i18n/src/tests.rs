@@ -1,22 +1,12 @@
 //! Checks the locale files, and the choice and formatting of their texts.
 
 use crate::{Locale, args, keys};
+use bilingual::template::placeholders;
 use std::collections::BTreeSet;
 
 /// Returns every key of a language with the placeholders of its text.
-fn placeholders_by_key(locale: Locale) -> Vec<(String, BTreeSet<String>)> {
-    let texts = locale.texts().iter();
-    texts.map(|(key, text)| (key.clone(), placeholders(text))).collect()
-}
-
-fn placeholders(text: &str) -> BTreeSet<String> {
-    text.split("%{")
-        .skip(1)
-        .filter_map(|rest| rest.split_once('}'))
-        // Plural forms differ between languages.
-        .filter(|(name, _)| !name.contains('|'))
-        .map(|(name, _)| name.to_owned())
-        .collect()
+fn placeholders_by_key(locale: Locale) -> Vec<(&'static String, BTreeSet<&'static str>)> {
+    locale.texts().iter().map(|(key, text)| (key, placeholders(text).expect(key))).collect()
 }
 
 #[test]

@@ -11,8 +11,8 @@
 mod tests;
 
 use crate::state::{Action, State};
-use crate::templates;
 use bilingual::Localized;
+use catalogues::puzzle::page as templates;
 use puzzle::exercise::STORAGE_PREFIX;
 
 /// The start of each key in `sessionStorage`. The original fragment follows.

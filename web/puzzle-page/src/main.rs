@@ -11,7 +11,6 @@ mod page;
 #[cfg(test)]
 mod released;
 mod state;
-mod templates;
 mod view;
 
 use js_sys::Function;

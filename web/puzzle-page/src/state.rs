@@ -9,8 +9,9 @@ mod tests;
 pub(crate) use edit::{Cell, Edit, Field};
 pub(crate) use keys::Key;
 
-use crate::{analysis::Analysis, link, templates};
+use crate::{analysis::Analysis, link};
 use bilingual::Localized;
+use catalogues::puzzle::page as templates;
 use keys::Typing;
 use puzzle::exercise::{Answers, Exercise, ExerciseLink, LinkError};
 use puzzle::parse::{Cause, Fault, Note, ParseError, Remark, parse_picture};

@@ -1,6 +1,6 @@
 //! Formats the analysis of etcd logs as text: the leaders, then the findings by severity.
-use super::templates;
 use bilingual::{Args, Language, Localized};
+use catalogues::logs::command as templates;
 use etcd_logs::{Analysis, Certainty, Finding, Leadership, Member, Note, ReadProgress, Time};
 
 /// Returns the report, or an empty string if the logs contain nothing to report.

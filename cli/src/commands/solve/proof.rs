@@ -1,53 +1,12 @@
 //! Selects the run that `raftglass solve` prints as a script, or says why there is no such run.
 use crate::error::CliError;
 use bilingual::Args as Values;
+use catalogues::puzzle::proof as templates;
 use clap::Args;
 use puzzle::report::{self, Language};
 use puzzle::{
     EntryFate, EntryOutlook, Index, Picture, PictureSolution, Puzzle, Reachability, Term, proof,
 };
-
-bilingual::templates! {
-    const CANNOT_WIN = {
-        en: "{node} cannot win the next election: it gets at most {votes} of the {majority} votes \
-             that it needs",
-        zh: "{node} 无法赢得下一次选举：它需要 {majority} 票，但最多只能得到 {votes} 票",
-    };
-    const LOST = {
-        en: "entry {index} of term {term} is lost, so no run commits it",
-        zh: "任期 {term} 的条目 {index} 必将丢失，因此没有任何运行能提交它",
-    };
-    const SAFE = {
-        en: "entry {index} of term {term} is safe, so no run overwrites it",
-        zh: "任期 {term} 的条目 {index} 是安全的，因此没有任何运行能覆盖它",
-    };
-    const BEYOND_LIMITS = {
-        en: "no such run was found within the limits (docs/puzzles.md)",
-        zh: "在限制范围内没有找到这样的运行（见 docs/puzzles.md）",
-    };
-    const NOT_IN_EXAMPLE = {
-        en: "no such run was found, but one might exist for other values of the unknown logs. To \
-             try some, write them in the puzzle. {assumptions}",
-        zh: "没有找到这样的运行，但未知的日志取其他值时它可能存在。请把要尝试的值写入题目。{assumptions}",
-    };
-    const UNEXPECTED = {
-        en: "{option}: expected one of {choices}, found `{text}`",
-        zh: "{option}：应为 {choices} 之一，实际是 `{text}`",
-    };
-    const NOT_AN_ENTRY = {
-        en: "{option}: expected an index, or an index and a term such as `3:2`, found `{text}`",
-        zh: "{option}：应为索引，或索引和任期（例如 `3:2`），实际是 `{text}`",
-    };
-    const NO_ENTRY = {
-        en: "{option}: no log has an entry at index {index}",
-        zh: "{option}：没有任何日志在索引 {index} 处有条目",
-    };
-    const IMPOSSIBLE_START = {
-        en: "warning: Raft cannot produce these logs, so the run can violate safety properties. \
-             {reason}",
-        zh: "警告：Raft 不可能产生这些日志，因此这次运行可能违反安全性。{reason}",
-    };
-}
 
 #[derive(Debug, Args)]
 #[group(multiple = false)]
@@ -85,7 +44,7 @@ impl Selection {
         {
             if let Reachability::Unreachable(reason) = &solution.reachability {
                 let values = Values::new().text("reason", report::reason(puzzle, reason, language));
-                let warning = IMPOSSIBLE_START.format(language, &values);
+                let warning = templates::IMPOSSIBLE_START.format(language, &values);
                 eprintln!("{}", cluster::observe::escape_control_chars(warning.into()));
             }
             return Ok(proof::with_assumption(script, picture));
@@ -108,19 +67,23 @@ impl Selection {
                     .text("node", &puzzle.nodes[node].label)
                     .text("votes", election.most_votes())
                     .text("majority", puzzle.majority());
-                return Err(CliError::Failed(CANNOT_WIN.format(language, &values)));
+                return Err(CliError::Failed(templates::CANNOT_WIN.format(language, &values)));
             }
             proof::election(puzzle, node)
         } else if let Some(name) = &self.commit {
             let entry = find_entry(solution, "--commit", name, language)?;
             if entry.fate == EntryFate::Lost {
-                return Err(CliError::Failed(LOST.format(language, &entry_values(entry))));
+                return Err(CliError::Failed(
+                    templates::LOST.format(language, &entry_values(entry)),
+                ));
             }
             proof::committed(puzzle, entry.index, entry.term)
         } else if let Some(name) = &self.overwrite {
             let entry = find_entry(solution, "--overwrite", name, language)?;
             if entry.fate == EntryFate::Safe {
-                return Err(CliError::Failed(SAFE.format(language, &entry_values(entry))));
+                return Err(CliError::Failed(
+                    templates::SAFE.format(language, &entry_values(entry)),
+                ));
             }
             proof::overwritten(puzzle, entry.index, entry.term)
         } else if let Reachability::Reachable(history) = &solution.reachability {
@@ -130,7 +93,8 @@ impl Selection {
         };
         let script = script.ok_or_else(|| {
             let is_open = self.is_set() && !picture.is_complete();
-            let template = if is_open { NOT_IN_EXAMPLE } else { BEYOND_LIMITS };
+            let template =
+                if is_open { templates::NOT_IN_EXAMPLE } else { templates::BEYOND_LIMITS };
             let assumptions = report::assumptions(picture, solution, language);
             let assumptions = assumptions.join(language.sentence_separator());
             CliError::Failed(
@@ -151,7 +115,7 @@ fn find_node(puzzle: &Puzzle, name: &str, language: Language) -> Result<usize, C
     node.ok_or_else(|| {
         let values = Values::new().text("option", "--elect").text("text", name);
         let values = values.text("choices", labels.join(language.list_separator()));
-        CliError::Usage(UNEXPECTED.format(language, &values))
+        CliError::Usage(templates::UNEXPECTED.format(language, &values))
     })
 }
 
@@ -164,13 +128,13 @@ fn find_entry<'a>(
 ) -> Result<&'a EntryOutlook, CliError> {
     let values = Values::new().text("option", option).text("text", name);
     let Some((index, term)) = parse_entry(name) else {
-        return Err(CliError::Usage(NOT_AN_ENTRY.format(language, &values)));
+        return Err(CliError::Usage(templates::NOT_AN_ENTRY.format(language, &values)));
     };
     let at_index = Vec::from_iter(solution.entries.iter().filter(|entry| entry.index == index));
     let found = match (term, &at_index[..]) {
         (_, []) => {
             let values = values.text("index", index);
-            return Err(CliError::Usage(NO_ENTRY.format(language, &values)));
+            return Err(CliError::Usage(templates::NO_ENTRY.format(language, &values)));
         }
         (None, [only]) => Some(only),
         _ => at_index.iter().find(|entry| Some(entry.term) == term),
@@ -178,7 +142,7 @@ fn find_entry<'a>(
     found.copied().ok_or_else(|| {
         let names = Vec::from_iter(at_index.iter().map(|it| format!("{index}:{}", it.term)));
         let values = values.text("choices", names.join(language.list_separator()));
-        CliError::Usage(UNEXPECTED.format(language, &values))
+        CliError::Usage(templates::UNEXPECTED.format(language, &values))
     })
 }
 

@@ -1,6 +1,6 @@
 //! The procedures in `docs/own-etcd.md` are generated from the text that the tools print.
 //! `UPDATE_EXPECT=1 cargo test -p raftglass wal::manual` updates them.
-use bilingual::procedure::{self, Procedure};
+use catalogues::procedure::{self, Procedure};
 use expect_test::expect_file;
 
 const PAGE: &str = include_str!("../../../../docs/own-etcd.md");

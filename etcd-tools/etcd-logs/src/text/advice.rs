@@ -1,10 +1,11 @@
 //! Chooses the advice that depends on the state of the cluster when the logs end.
-use super::templates::{destructive_advice, follow_up_advice};
+use super::destructive_advice;
 use crate::analysis::Analysis;
 use crate::event::EventKind;
 use crate::finding::{Certainty, Finding, FindingKind};
 use crate::placeholder::Placeholder;
 use bilingual::Localized;
+use catalogues::logs::follow_up_advice;
 
 fn template(advice: &'static destructive_advice::Advice) -> Localized {
     Localized::from_fn(|language| (**advice).get(language).as_str())

@@ -1,12 +1,13 @@
 //! Explains a single finding: what happened, why, how certain that is, and what to do.
 use super::Explanation;
+use super::findings::finding_templates;
 use super::format::format_value;
 use super::recovery::add_outcome;
-use super::templates::{self, finding_templates};
 use crate::analysis::Analysis;
 use crate::finding::{Certainty, Finding, Value};
 use crate::placeholder::Placeholder;
 use bilingual::{Args, Language};
+use catalogues::logs::report as templates;
 
 impl Analysis {
     /// Explains one of this analysis's findings in the given language.

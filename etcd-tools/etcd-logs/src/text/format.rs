@@ -1,8 +1,8 @@
 //! Formats the values that are inserted into templates.
-use super::templates;
 use crate::analysis::Member;
 use crate::finding::Value;
 use bilingual::{Args, Language};
+use catalogues::logs::report as templates;
 
 /// Formats a duration, given in microseconds, with a unit that suits its size.
 pub fn duration(micros: i64, language: Language) -> String {

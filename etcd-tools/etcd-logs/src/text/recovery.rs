@@ -1,11 +1,11 @@
 //! Says how a finding was resolved, and how the logs end after a recovery.
-use super::templates::recovery as templates;
 use crate::analysis::Analysis;
 use crate::event::EventKind;
 use crate::finding::{Finding, FindingKind, Gap};
 use crate::placeholder::Placeholder;
-use bilingual::procedure::{CONNECT, START_ADDED_MEMBER, paragraph};
 use bilingual::{Args, Language, Localized};
+use catalogues::logs::recovery as templates;
+use catalogues::procedure::{CONNECT, START_ADDED_MEMBER, paragraph};
 
 /// A started member normally has a leader within this many election timeouts.
 const STARTUP_TIMEOUTS: i64 = 10;

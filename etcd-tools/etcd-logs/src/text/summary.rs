@@ -1,10 +1,10 @@
 //! Summarizes a whole analysis in a few sentences.
 use super::format::duration;
-use super::templates;
 use crate::analysis::Analysis;
 use crate::finding::{Finding, FindingKind, Gap};
 use crate::placeholder::Placeholder;
 use bilingual::{Args, Language, Localized};
+use catalogues::logs::report as templates;
 
 /// The total length of the outages in microseconds, as far as the logs show it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

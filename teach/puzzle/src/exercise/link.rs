@@ -3,22 +3,8 @@
 use super::{Answers, Exercise, Level, Seed, VERSION};
 use crate::{EntryFate, MAX_NODES};
 use bilingual::{Args, Language};
+use catalogues::puzzle::exercise_link as templates;
 use std::fmt;
-
-bilingual::templates! {
-    const INVALID = {
-        en: "the link has an invalid `{name}`: expected {expected}",
-        zh: "链接中的 `{name}` 无效：应为 {expected}",
-    };
-    const UNKNOWN_VERSION = {
-        en: "the exercise needs a newer version of Raftglass",
-        zh: "这道练习需要更新版本的 Raftglass",
-    };
-    const MISMATCH = {
-        en: "the answers do not fit the exercise: part of the link is missing or was changed",
-        zh: "答案与练习不符：链接不完整或被改动过",
-    };
-}
 
 /// The letter of each fate in a link.
 const FATE_LETTERS: [(char, EntryFate); 4] = [
@@ -66,10 +52,10 @@ impl LinkError {
         match self {
             Self::Invalid { name, expected } => {
                 let args = args.text("name", name).text("expected", expected);
-                INVALID.format(language, &args)
+                templates::INVALID.format(language, &args)
             }
-            Self::UnknownVersion => UNKNOWN_VERSION.format(language, &args),
-            Self::Mismatch => MISMATCH.format(language, &args),
+            Self::UnknownVersion => templates::UNKNOWN_VERSION.format(language, &args),
+            Self::Mismatch => templates::MISMATCH.format(language, &args),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The edits that the diagram makes to a puzzle, and the text that they produce.
 
-use crate::templates;
 use bilingual::Localized;
+use catalogues::puzzle::page as templates;
 use puzzle::{Index, MAX_ENTRIES, MAX_NODES, Node, Picture, Puzzle, Term};
 
 /// The position of an entry, or of the empty cell after a log.

@@ -4,8 +4,8 @@ use super::{View, diagram::fate_style, paragraphs};
 use crate::analysis::Analysis;
 use crate::link::Proof;
 use crate::page::Message;
-use crate::templates as text;
 use bilingual::{Args, Localized};
+use catalogues::puzzle::page as text;
 use puzzle::{EntryFate, EntryOutlook, History, Reachability, Tally, Vote, report};
 use yew::{Html, html};
 

@@ -3,8 +3,8 @@
 use super::View;
 use crate::page::Message;
 use crate::state::{Action, Answer, Attempt, Cell};
-use crate::templates as text;
 use bilingual::{Args, Localized};
+use catalogues::puzzle::page as text;
 use puzzle::exercise::Level;
 use puzzle::{EntryFate, report};
 use yew::{Html, html};
