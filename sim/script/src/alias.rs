@@ -1,4 +1,4 @@
-//! Standard aliases for script words whose original names are obscure.
+//! Other names for script words. Stored scripts have them, and `fmt` replaces them.
 
 /// The position in a command where an alias is recognized.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,21 +16,21 @@ pub(super) enum AliasKind {
 pub(super) struct Alias {
     pub(super) kind: AliasKind,
     pub(super) name: &'static str,
-    pub(super) original: &'static str,
+    pub(super) standard: &'static str,
 }
 
-const fn alias(kind: AliasKind, name: &'static str, original: &'static str) -> Alias {
-    Alias { kind, name, original }
+const fn alias(kind: AliasKind, name: &'static str, standard: &'static str) -> Alias {
+    Alias { kind, name, standard }
 }
 
 pub(super) static ALIASES: [Alias; 7] = [
-    alias(AliasKind::Keyword, "up", "whole"),
+    alias(AliasKind::Keyword, "whole", "up"),
     alias(AliasKind::Keyword, "details", "calls"),
-    alias(AliasKind::Function, "failed", "refused"),
-    alias(AliasKind::Function, "completed", "answered"),
-    alias(AliasKind::Function, "stale-reads", "stale-answers"),
-    alias(AliasKind::Function, "unknown-outcomes", "unknown-answers"),
-    alias(AliasKind::Function, "elected-by-transfer", "took-over"),
+    alias(AliasKind::Function, "refused", "failed"),
+    alias(AliasKind::Function, "answered", "completed"),
+    alias(AliasKind::Function, "stale-answers", "stale-reads"),
+    alias(AliasKind::Function, "unknown-answers", "unknown-outcomes"),
+    alias(AliasKind::Function, "took-over", "elected-by-transfer"),
 ];
 
 /// The `n` with which every screen names a node, as in `n2`.
@@ -49,13 +49,13 @@ pub(super) fn of_kind(kind: AliasKind) -> impl Iterator<Item = &'static Alias> {
     ALIASES.iter().filter(move |alias| alias.kind == kind)
 }
 
-/// Returns `command` with the original name at each of `uses`, which can be in any order.
+/// Returns `command` with the standard name at each of `uses`, which can be in any order.
 pub(super) fn replace(command: &str, uses: &[AliasUse]) -> String {
     let (mut text, mut copied) = (String::new(), 0);
     for (offset, _) in command.char_indices() {
         if let Some(AliasUse { alias, .. }) = uses.iter().find(|it| it.offset == offset) {
             text.push_str(&command[copied..offset]);
-            text.push_str(alias.original);
+            text.push_str(alias.standard);
             copied = offset + alias.name.len();
         }
     }

@@ -53,11 +53,11 @@ pub(super) struct ParsedCommand {
     pub(super) statement: Statement,
     /// The step to run, or `None` if the command only sets up the cluster.
     step: Option<Step>,
-    /// The text with the original names and the usual spelling, if that differs.
+    /// The text with the standard names and the usual spelling, if that differs.
     without_aliases: Option<String>,
 }
 
-/// Returns `source` with the aliases in its valid commands replaced by their original names.
+/// Returns `source` with the aliases in its valid commands replaced by their standard names.
 pub(super) fn replace_aliases(source: &str) -> String {
     let mut parser = Parser::new(source, &OpenOptions::default());
     let mut rewriter = Rewriter::new(source);

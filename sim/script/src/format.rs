@@ -3,7 +3,7 @@
 use super::file::{self, ParsedLine, Parser};
 use super::{OpenOptions, ScriptError, is_scenario};
 
-/// Formats a scenario without changing its meaning. Aliases are replaced by their original names.
+/// Formats a scenario without changing its meaning. Aliases are replaced by their standard names.
 /// Formatting is idempotent. An etcd test script is returned unchanged.
 ///
 /// # Errors
@@ -46,7 +46,7 @@ fn push_comment(text: &mut String, comment: &str) {
     text.push('\n');
 }
 
-/// Replaces the aliases in a scenario with their original names. Commands without an alias,
+/// Replaces the aliases in a scenario with their standard names. Commands without an alias,
 /// invalid commands and other kinds of script are left unchanged.
 pub(crate) fn without_aliases(source: &str) -> String {
     if is_scenario(source) { file::replace_aliases(source) } else { source.to_string() }

@@ -86,7 +86,7 @@ as `leader == 1 && !(committed(2) >= 5 || up(3))`.
 
 const ALIAS_INTRODUCTION: &str = "## Aliases
 
-`raftglass fmt` replaces each alias with the original name, shown in parentheses.
+`raftglass fmt` replaces each alias with the standard name, shown in parentheses.
 ";
 
 const RULES: &str = "## Rules
@@ -151,7 +151,7 @@ pub fn reference() -> String {
         (AliasKind::Keyword, "Keywords of `link` and `look tab=`"),
         (AliasKind::Function, "Functions"),
     ] {
-        let aliases = name_pairs(alias::of_kind(kind).map(|it| (it.name, it.original)));
+        let aliases = name_pairs(alias::of_kind(kind).map(|it| (it.name, it.standard)));
         let _ = writeln!(page, "\n{title}: {aliases}.");
     }
     let _ = write!(page, "\n{RULES}");

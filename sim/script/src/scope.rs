@@ -61,7 +61,7 @@ impl Scope {
         }
     }
 
-    /// Returns the original name if `word` is an alias, and records its use at `offset`. Returns
+    /// Returns the standard name if `word` is an alias, and records its use at `offset`. Returns
     /// any other word unchanged.
     pub(super) fn resolve_alias<'a>(
         &self,
@@ -73,7 +73,7 @@ impl Scope {
             return word;
         };
         self.aliases.borrow_mut().push(AliasUse { offset, alias });
-        alias.original
+        alias.standard
     }
 
     /// Parses a node id such as `2` or `n2` at `offset`, and records the `n` as an alias.

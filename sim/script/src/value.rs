@@ -153,8 +153,8 @@ fn parse_unterminated(
     let invalid = || SyntaxError::new(offset, &expected);
     let one_of = |input: &mut TokenStream<'_>, words: &[&'static str]| {
         let written = lex::item(input).ok_or_else(invalid)?;
-        let original = scope.resolve_alias(AliasKind::Keyword, offset, written);
-        let found = words.iter().copied().find(|word| *word == original);
+        let standard = scope.resolve_alias(AliasKind::Keyword, offset, written);
+        let found = words.iter().copied().find(|word| *word == standard);
         found.ok_or_else(|| invalid().suggest(written, words))
     };
     Ok(match kind {

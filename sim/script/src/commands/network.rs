@@ -10,8 +10,8 @@ use raft_core::NodeId;
 
 const LINK: &[ArgSpec] = &[
     required("link", ArgType::Link),
-    optional("state", ArgType::Keyword(&["cut", "whole", "hold", "release"]), UNCHANGED).describe(
-        "`cut` cuts the link and `whole` (or `up`) restores it. `hold` holds new messages and \
+    optional("state", ArgType::Keyword(&["cut", "up", "hold", "release"]), UNCHANGED).describe(
+        "`cut` cuts the link and `up` restores it. `hold` holds new messages and \
          `release` releases them",
     ),
     DELAY.with_default(UNCHANGED),
@@ -84,7 +84,7 @@ fn compile_link(args: &Args<'_>) -> ParseResult<Command> {
     let mut inputs = Vec::new();
     inputs.extend(args.keyword("state").map(|state| match state {
         "cut" => Input::Network(NetworkInput::Cut { from, to }),
-        "whole" => Input::Network(NetworkInput::Uncut { from, to }),
+        "up" => Input::Network(NetworkInput::Uncut { from, to }),
         state => Input::Network(NetworkInput::HoldLink { from, to, on: state == "hold" }),
     }));
     inputs.extend(link_setting(args).map(Input::Set));
@@ -102,7 +102,7 @@ fn compile_link(args: &Args<'_>) -> ParseResult<Command> {
 pub(super) fn command_text(input: &NetworkInput) -> String {
     match input {
         NetworkInput::Cut { from, to } => format!("cut {from}->{to}"),
-        NetworkInput::Uncut { from, to } => format!("link {from}->{to} whole"),
+        NetworkInput::Uncut { from, to } => format!("link {from}->{to} up"),
         NetworkInput::HoldLink { from, to, on } => {
             format!("link {from}->{to} {}", if *on { "hold" } else { "release" })
         }

@@ -63,7 +63,7 @@ impl Evaluator<'_> {
             }
             "entry" | "term-at" | "durability" => DrawnValue::Entry(number(1)?),
             "progress" => return self.drawn_progress(call),
-            "pending" | "answered" | "refused" | "unknown" | "stale" | "value" | "swapped" => {
+            "pending" | "completed" | "failed" | "unknown" | "stale" | "value" | "swapped" => {
                 let request = self.lab.cluster()?.request(RequestId(number(0)?))?;
                 return Some((request.node, DrawnValue::Response(request.id)));
             }

@@ -242,8 +242,8 @@ fn call(
     field: Option<&(Arc<str>, usize)>,
     scope: &Scope,
 ) -> ParseResult<(Expr, Type)> {
-    let original = scope.resolve_alias(AliasKind::Function, offset, name);
-    let function = find_function(offset, original)?;
+    let standard = scope.resolve_alias(AliasKind::Function, offset, name);
+    let function = find_function(offset, standard)?;
     let written_args = args;
     let mut kind = function.result;
     let args = arguments(offset, function, args, &mut kind, scope)?;

@@ -1,18 +1,18 @@
-//! Tests that aliases mean the same as the original names and never appear in written scripts.
+//! Tests that aliases mean the same as the standard names and never appear in written scripts.
 use super::*;
 use crate::alias::{self, AliasKind};
 use crate::format::without_aliases;
 use crate::predicate::FUNCTIONS;
 
 #[test]
-fn every_function_alias_parses_as_its_original() {
+fn every_function_alias_parses_as_its_standard_name() {
     for alias in alias::of_kind(AliasKind::Function) {
         assert!(FUNCTIONS.iter().all(|it| it.name != alias.name));
-        let function = FUNCTIONS.iter().find(|it| it.name == alias.original);
-        let original = function.expect(alias.original).example;
-        let aliased = original.replace(alias.original, alias.name);
+        let function = FUNCTIONS.iter().find(|it| it.name == alias.standard);
+        let standard = function.expect(alias.standard).example;
+        let aliased = standard.replace(alias.standard, alias.name);
         let parsed = Predicate::parse(&aliased).expect(alias.name);
-        assert_eq!(parsed.to_string(), original);
+        assert_eq!(parsed.to_string(), standard);
     }
 }
 
@@ -26,22 +26,22 @@ fn up_restores_a_link_and_is_written_as_whole() {
 
 #[test]
 fn aliases_are_replaced_wherever_a_command_can_have_them() {
-    for (aliased, original) in [
-        ("link  1->2 up # up again", "link  1->2 whole # up again"),
-        ("link 1→2 up", "link 1->2 whole"),
-        ("link 1->2 up\r", "link 1->2 whole\r"),
-        ("goal !(failed(1))||completed(2)", "goal !(refused(1))||answered(2)"),
-        ("goal stale-reads < at(a,unknown-outcomes)", "goal stale-answers < at(a,unknown-answers)"),
-        ("ask q number answer=stale-reads", "ask q number answer=stale-answers"),
-        ("repeat 12 link 1->2 up", "repeat 12 link 1->2 whole"),
+    for (aliased, standard) in [
+        ("link  1->2 whole # whole again", "link  1->2 up # whole again"),
+        ("link 1→2 whole", "link 1->2 up"),
+        ("link 1->2 whole\r", "link 1->2 up\r"),
+        ("goal !(refused(1))||answered(2)", "goal !(failed(1))||completed(2)"),
+        ("goal stale-answers < at(a,unknown-answers)", "goal stale-reads < at(a,unknown-outcomes)"),
+        ("ask q number answer=stale-answers", "ask q number answer=stale-reads"),
+        ("repeat 12 link 1->2 whole", "repeat 12 link 1->2 up"),
         (
-            "repeat 12 print failed({n}) || failed({n})",
             "repeat 12 print refused({n}) || refused({n})",
+            "repeat 12 print failed({n}) || failed({n})",
         ),
     ] {
         let script = |command| format!("cluster\nmark a\n{command}\ncrash 1\n");
-        assert_eq!(without_aliases(&script(aliased)), script(original));
-        let formatted = format(&script(original)).expect(original);
+        assert_eq!(without_aliases(&script(aliased)), script(standard));
+        let formatted = format(&script(standard)).expect(standard);
         assert_eq!(format(&script(aliased)), Ok(formatted));
     }
 }
@@ -92,19 +92,19 @@ fn a_continued_command_keeps_its_caption_and_the_line_numbers() {
     let replaced = without_aliases(source);
     assert_eq!(play_ok(&replaced).commands, play_ok(source).commands);
     assert_eq!(play_ok(&replaced).captions, play_ok(source).captions);
-    let formatted = "cluster\n# Why.\n# Because.\nlink 1->2 whole\nmark end\n";
+    let formatted = "cluster\n# Why.\n# Because.\nlink 1->2 up\nmark end\n";
     assert_eq!(format(source).as_deref(), Ok(formatted));
 }
 
 #[test]
 fn words_that_only_look_like_aliases_are_kept() {
     for source in [
-        "cluster\n# failed(1)\nmark failed\nput 1 up=failed(1)\n\
-         goal up(1) && reached(failed) && kv(1,completed) == \"stale-reads\"",
-        "cluster\nlink 1->9 up\n",
+        "cluster\n# refused(1)\nmark refused\nput 1 whole=refused(1)\n\
+         goal up(1) && reached(refused) && kv(1,answered) == \"stale-answers\"",
+        "cluster\nlink 1->9 whole\n",
         "cluster\nmark n1\nput 1 n2=n3\ngoal reached(n1) && kv(1,n2) == \"n3\"",
         "cluster\nask q choice options=(n1,n2) answer=n2",
-        "add-nodes 1\n----\nlink 1->2 up\n",
+        "add-nodes 1\n----\nlink 1->2 whole\n",
     ] {
         assert_eq!(without_aliases(source), source);
     }

@@ -12,7 +12,7 @@ fn a_backslash_in_a_comment_does_not_hide_the_next_command() {
         ("campaign 1 #\\", 3),
         ("campaign \\\n  1 # note \\", 4),
         ("campaign 1 \\\n# note \\", 4),
-        ("link 1->2 up # an alias \\", 3),
+        ("link 1->2 whole # an alias \\", 3),
         ("campaign 1 # note \\\n# more \\", 4),
     ] {
         let source = format!("{START}{command}\nexpect leader == 3\n");

@@ -249,9 +249,9 @@ pub(crate) const FUNCTIONS: &[Function] = &[
     node_property("transferee", Id(|node| node.lead_transferee))
         .describe("the target of the leadership transfer in progress, or 0")
         .example("transferee(1) == 2"),
-    node_property("took-over", Bool(|node| node.took_over))
+    node_property("elected-by-transfer", Bool(|node| node.took_over))
         .describe("the node became the leader through a leadership transfer")
-        .example("took-over(2)"),
+        .example("elected-by-transfer(2)"),
     node_property("pending-conf-index", Number(|node| node.pending_conf_index))
         .describe(
             "the leader's `pendingConfIndex`, the highest index that might hold an unapplied \
@@ -278,16 +278,16 @@ pub(crate) const FUNCTIONS: &[Function] = &[
     })
     .describe("the number of held messages")
     .example("held(from=1) == 0"),
-    computed("stale-answers", NO_PARAMS, Type::Number, |evaluator, _| {
+    computed("stale-reads", NO_PARAMS, Type::Number, |evaluator, _| {
         Some(evaluator.count_requests(is_stale))
     })
     .describe("the number of reads that returned a stale value")
-    .example("stale-answers > 0"),
-    computed("unknown-answers", NO_PARAMS, Type::Number, |evaluator, _| {
+    .example("stale-reads > 0"),
+    computed("unknown-outcomes", NO_PARAMS, Type::Number, |evaluator, _| {
         Some(evaluator.count_requests(is_unknown))
     })
     .describe("the number of requests whose outcome the client does not know")
-    .example("unknown-answers > 0"),
+    .example("unknown-outcomes > 0"),
     computed("reads", &[Param::Key], Type::Number, count_reads)
         .describe("the number of completed reads of the key")
         .example("reads(x) > 0"),
@@ -297,12 +297,12 @@ pub(crate) const FUNCTIONS: &[Function] = &[
              sent",
         )
         .example("pending(1)"),
-    request_property("answered", Bool(|request| reply(request).is_some()))
+    request_property("completed", Bool(|request| reply(request).is_some()))
         .describe("the client received the result of the request")
-        .example("answered(1)"),
-    request_property("refused", Bool(has_failed))
+        .example("completed(1)"),
+    request_property("failed", Bool(has_failed))
         .describe("the request failed and will never take effect")
-        .example("refused(1)"),
+        .example("failed(1)"),
     request_property("unknown", Bool(is_unknown))
         .describe("the client gave up without knowing whether the request took effect")
         .example("unknown(1)"),
