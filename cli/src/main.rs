@@ -65,7 +65,6 @@ struct Cli {
     #[arg(
         long,
         global = true,
-        visible_alias = "locale",
         value_enum,
         default_value_t = LanguageOption::En,
         display_order = GLOBAL_OPTION_ORDER
@@ -89,7 +88,6 @@ enum Command {
     /// Run a script and print its events.
     Run(run::Options),
     /// Print the narration of a run, in the sentences of the web app.
-    #[command(visible_alias = "narrate")]
     Tell(tell::Options),
     /// Print the tree of etcd functions that each step of a script calls.
     Calls(calls::Options),
@@ -112,7 +110,6 @@ enum Command {
     /// Fuzz the simulator with random runs and check the invariants.
     ///
     /// The last line of stdout reports the number of seeds, events and violations.
-    #[command(visible_alias = "fuzz")]
     Swarm(swarm::Options),
     /// Search for a random run in which a condition holds, and write the shortest script found.
     Find(find::Options),

@@ -27,7 +27,7 @@ pub(crate) struct Options {
     paths: Vec<PathBuf>,
     /// Grade a file of results of lessons, exams, paths, challenges, exercises and practice sets.
     /// Each line has an optional name and a link.
-    #[arg(long, visible_alias = "submissions", value_name = "FILE", conflicts_with = "paths")]
+    #[arg(long, value_name = "FILE", conflicts_with = "paths")]
     links: Option<PathBuf>,
     /// A directory of custom lessons and challenges to grade against, in addition to the built-in
     /// ones.

@@ -44,7 +44,7 @@ pub(crate) struct Options {
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=MAX_NODES as u64))]
     nodes: Option<u64>,
     /// Disable one of Raft's rules. docs/script-language.md lists their names.
-    #[arg(long, visible_alias = "disable-rule", value_name = "NAME")]
+    #[arg(long, value_name = "NAME")]
     rule_off: Option<Rule>,
     /// Do not inject crashes, partitions or message loss. Elections, proposals, snapshots and
     /// membership changes still happen.

@@ -31,7 +31,7 @@ pub(crate) struct Options {
     #[command(flatten)]
     limits: Limits,
     /// Disable one of Raft's rules, and start no new runs once an invariant is violated.
-    #[arg(long, visible_alias = "disable-rule", value_name = "NAME")]
+    #[arg(long, value_name = "NAME")]
     rule_off: Option<Rule>,
     /// The directory for the scripts of failed runs. It is created if needed, and each script is
     /// written as soon as its run fails.
