@@ -36,7 +36,7 @@ use handout::Handout;
 use js_sys::Function;
 use mailbox::Mailbox;
 use model::action::{Action, Code, Lecture, Study, Time, View};
-use model::effect::Effect;
+use model::store::effect::Effect;
 use model::store::Store;
 use model::store::base::options::Options;
 use model::store::base::prefs::{Motion, Prefs};

@@ -86,8 +86,7 @@ fn packages() -> Vec<Package> {
 }
 
 /// The top-level directories with crates. Each depends only on those before it.
-const LAYERS: [&str; 13] = [
-    "util",
+const LAYERS: [&str; 12] = [
     "hosting",
     "text",
     "raft-core",

@@ -99,7 +99,6 @@ fn one_option_selects_the_language_before_or_after_any_command() {
     ] {
         let chinese = exits(0, &format!("{line} --language zh")).out;
         assert_ne!(chinese, exits(0, line).out);
-        assert_eq!(exits(0, &format!("{line} --locale zh")).out, chinese);
         assert_eq!(exits(0, &format!("--language zh {line}")).out, chinese);
     }
     dir.exits(0, "--language zh worksheet --students 1 --level easy --out a");

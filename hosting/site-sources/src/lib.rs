@@ -26,7 +26,6 @@ pub const PATHS: &[&str] = &[
     "raft-core/Cargo.toml",
     "raft-core/src",
     "raft-core/traced",
-    "util",
     "sim",
     "explain",
     "draw",

@@ -362,7 +362,7 @@ fn is_for_title_slide(action: &Action) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::effect::Effect;
+    use crate::store::effect::Effect;
 
     const CTRL: Modifiers = Modifiers { ctrl_or_meta: true, alt: false, shift: false };
 

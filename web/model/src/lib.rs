@@ -8,7 +8,6 @@
 
 pub mod action;
 pub mod assets;
-pub mod effect;
 pub mod i18n;
 mod key_hints;
 pub mod keyboard;

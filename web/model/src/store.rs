@@ -11,6 +11,7 @@
 //! replace the run, so it returns the action that opens another run.
 
 pub mod base;
+pub mod effect;
 #[cfg(any(test, feature = "fixtures"))]
 pub mod fixture;
 pub mod inspector;
@@ -24,7 +25,7 @@ pub mod study;
 mod tests;
 
 use crate::action::{Action, Code, Hover, Lecture, Run, Select, Study, Time, View, Why};
-use crate::effect::Effect;
+use crate::store::effect::Effect;
 use crate::i18n::{Key, Locale, keys};
 use activity::ResultLink;
 use base::options::Options;

@@ -11,7 +11,7 @@ use crate::host::api::{ApiError, Output};
 use crate::host::events;
 use model::action::{Action, Lecture, Run, Study, View};
 use model::assets;
-use model::effect::Effect;
+use model::store::effect::Effect;
 use model::i18n::keys;
 use model::slide_export::Slides;
 use model::store::Store;

@@ -8,7 +8,7 @@ use crate::components::widgets::deferred::Redraw;
 use crate::components::widgets::memo::markup;
 use diagram::DiagramVm;
 use model::action::{Lecture, Predict, Select, Study, View};
-use model::effect::Effect;
+use model::store::effect::Effect;
 use model::keyboard::{self, Focus};
 use model::store::Store;
 use model::store::fixture::{lesson_files, url_options};

@@ -2,7 +2,7 @@
 use super::Lectures;
 use super::editor::{Editor, Outcome, Place};
 use crate::action::{EditedText, Lecture, Panel};
-use crate::effect::Effect;
+use crate::store::effect::Effect;
 use crate::i18n::{Key, Locale, keys};
 use crate::mode::{Offers, SlideListPlace};
 use crate::store::base::notice::{Args, Notices, Offer};

@@ -5,7 +5,7 @@ use super::show::pinned_script;
 use super::undo::Change;
 use super::{Lectures, OpenLecture, saved_name};
 use crate::action::{Direction, EditedText, Lecture, Run, SlideEdit};
-use crate::effect::Effect;
+use crate::store::effect::Effect;
 use crate::i18n::{Key, Locale, args, keys};
 use crate::store::base::notice::{Args, Notices, Offer};
 use crate::store::run::RunState;

@@ -3,7 +3,7 @@
 mod tests;
 
 use crate::action::{Direction, Lecture, Run};
-use crate::effect::Effect;
+use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::diagram_choice::DiagramChoice;

@@ -8,7 +8,7 @@ mod prepared;
 mod tests;
 
 use crate::action::{FileError, FileErrorKind, Panel, Run, View};
-use crate::effect::Effect;
+use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::notice;

@@ -5,7 +5,7 @@ mod replay;
 pub(in crate::store) use replay::PendingRestore;
 
 use crate::action::{Panel, Run, Study};
-use crate::effect::Effect;
+use crate::store::effect::Effect;
 use crate::i18n::{Locale, keys};
 use crate::store::Store;
 use crate::store::base::digest::Digest;

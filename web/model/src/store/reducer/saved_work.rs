@@ -1,7 +1,7 @@
 //! Exports, imports and deletes the user's saved work.
 
 use crate::action::{Deletion, Panel, View};
-use crate::effect::Effect;
+use crate::store::effect::Effect;
 use crate::i18n::{args, keys};
 use crate::store::Store;
 use crate::store::base::notice::{NoticeKind, Offer};

@@ -1,6 +1,6 @@
 //! Applies the options to a run that has opened: where it starts, and what is inspected there.
 
-use crate::effect::Effect;
+use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::lines::Lines;

@@ -1,7 +1,7 @@
 //! Handles the actions on lessons, paths and Predict.
 
 use crate::action::{Command, Direction, Predict, Run, StartAction, Study};
-use crate::effect::Effect;
+use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::catalogue;

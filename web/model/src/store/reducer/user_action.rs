@@ -1,7 +1,7 @@
 //! Decides whether to play the consequences of a user's action automatically.
 
 use crate::action::{Action, Client, Command};
-use crate::effect::Effect;
+use crate::store::effect::Effect;
 use crate::store::Store;
 use cluster::input::{Input, NodeInput};
 

@@ -1,7 +1,7 @@
 //! Handles the actions on the appearance and the panels.
 
 use crate::action::{Code, Export, Panel, Table, View};
-use crate::effect::Effect;
+use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::mode::{PresentedNetwork, SourceLayout};
 use crate::store::Store;

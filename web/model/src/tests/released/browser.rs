@@ -1,7 +1,7 @@
 //! Opens URLs and stored data in a store, and performs its effects as the browser would.
 use super::{file_names, read, repository_root};
 use crate::action::{Action, Study};
-use crate::effect::Effect;
+use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::options::Options;

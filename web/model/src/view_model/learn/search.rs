@@ -117,7 +117,7 @@ fn excerpt(text: &str, word: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::effect::Effect;
+    use crate::store::effect::Effect;
     use crate::store::Store;
     use crate::store::fixture::lesson_files;
 

@@ -1,5 +1,5 @@
 //! Opens the run of a lesson, of its worked solution or of a practice set.
-use crate::effect::Effect;
+use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::catalogue;

@@ -1,7 +1,7 @@
 //! Replays the script of a saved run. A long replay is spread over frames and can be cancelled.
 
 use crate::action::{Panel, View};
-use crate::effect::Effect;
+use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::digest::Digest;

@@ -9,7 +9,7 @@ mod two_browsers;
 
 use super::Score;
 use crate::action::{Action, Direction, Run, Study, View};
-use crate::effect::Effect;
+use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::catalogue::{CHALLENGES, LESSONS};

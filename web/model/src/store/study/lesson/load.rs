@@ -1,6 +1,6 @@
 //! Finds the files of a lesson, and turns them into a lesson and its run.
 use super::{Lesson, LessonFiles, Lessons, Tool, subjects, tools};
-use crate::effect::Effect;
+use crate::store::effect::Effect;
 use crate::i18n::{Locale, keys};
 use crate::store::base::catalogue;
 use crate::store::base::catalogue::LessonLocation;

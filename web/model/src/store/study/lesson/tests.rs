@@ -7,7 +7,7 @@ mod reachable;
 
 use super::*;
 use crate::action::{Client, Deletion, Direction, Panel, Select, Study, Time, View};
-use crate::effect::Effect;
+use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::options::Options;

@@ -2,7 +2,7 @@ use std::assert_matches;
 
 use super::{QuestionCard, Reply};
 use crate::action::{Code, Command, Direction, Predict, Run, Select, Shortcut, Study, Time, View};
-use crate::effect::Effect;
+use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::options::Options;
