@@ -1,7 +1,7 @@
 //! The browser's animations, and the clock that makes them follow virtual time. The browser moves
 //! the messages between two redraws, which costs the app nothing in those frames.
 
-use diagram::transit::Schedule;
+use diagram::context::traffic::Schedule;
 use js_sys::{Array, Object, Reflect};
 use std::cell::{OnceCell, RefCell};
 use std::rc::{Rc, Weak};

@@ -31,18 +31,19 @@ use crate::host::api::{self, ApiError, Call};
 use crate::host::events::HostEvents;
 use crate::traffic_feed::TrafficFeed;
 use autosave::Autosave;
+use diagram::Marks;
 use gloo_events::EventListener;
 use handout::Handout;
 use js_sys::Function;
 use mailbox::Mailbox;
 use model::action::{Action, Code, Lecture, Study, Time, View};
-use model::store::effect::Effect;
 use model::store::Store;
 use model::store::base::options::Options;
 use model::store::base::prefs::{Motion, Prefs};
+use model::store::effect::Effect;
 use model::store::storage::{progress, saved_runs};
 use model::view_model::page::header;
-use model::view_model::page::main_pane::{MainPaneVm, main_pane};
+use model::view_model::page::main_pane::main_pane;
 use model::{assets, keyboard};
 use pending_fetch::PendingFetch;
 use redraw_throttle::RedrawThrottle;
@@ -316,7 +317,7 @@ impl App {
     }
 
     /// Lays out the main pane for the current step.
-    fn diagram(&self) -> MainPaneVm {
+    fn diagram(&self) -> Marks {
         main_pane(&self.store, self.printed_logs.unwrap_or(self.store.view.sizes.logs))
     }
 
@@ -329,7 +330,7 @@ impl App {
     }
 
     /// Renders the app around `diagram`.
-    fn render(&self, ctx: &Context<Self>, diagram: MainPaneVm, redraw: Redraw) -> Html {
+    fn render(&self, ctx: &Context<Self>, diagram: Marks, redraw: Redraw) -> Html {
         let dropped = ctx.link().callback(Msg::Dropped);
         layout::render(&self.store, diagram, redraw, &self.dispatch, &self.root, dropped)
     }

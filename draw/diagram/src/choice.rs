@@ -1,13 +1,15 @@
 //! Chooses a picture and its layout. Each [`Policy`] lists its candidates, and takes the best.
-use crate::content::context::{Audience, DiagramContext};
+use crate::content::context::Context;
+use crate::content::context::policy::Policy;
 use crate::content::demand::{Demand, SideDemand};
 use crate::content::picture::Picture;
-use crate::content::policy::Policy;
 use crate::content::thin::Bystanders;
 use crate::layout::Layout;
 use crate::layout::geometry::PaneSize;
 use crate::layout::scale::{MAX_LARGE_LANES, Scale};
 use crate::layout::stretch::{Pane, Stretch};
+use crate::request::Audience;
+use crate::request::room::Fit;
 use raft_core::NodeId;
 use std::cmp::Reverse;
 use timeline::journal::RepairScope;
@@ -17,29 +19,30 @@ pub(crate) struct Candidate<'a> {
     pub layout: Layout,
 }
 
-pub(crate) fn best<'a>(context: &'a DiagramContext<'a>, size: PaneSize) -> Candidate<'a> {
-    let pane = Pane { size, audience: context.audience, is_shared: context.lesson.shares_pane };
-    let chooser = Chooser { context, size, stretch: Stretch::new(pane, &context.lesson.stretch) };
-    match context.policy() {
-        Policy::Figure => chooser.of_figure(),
-        _ if context.is_storage_diagram() => chooser.of_storage(),
-        Policy::FreePlay => chooser.of_free_play(),
+pub(crate) fn best<'a>(context: &'a Context<'a>, size: PaneSize) -> Candidate<'a> {
+    let room = context.room;
+    let pane = Pane { size, audience: context.audience, is_shared: room.is_pane_shared };
+    let chooser = Chooser { context, size, stretch: Stretch::new(pane, &room.same_scale) };
+    match context.policy {
+        Policy::GrowingLogs => chooser.of_growing_logs(),
         Policy::SteadyWrites => chooser.laid_out(chooser.usual()),
         Policy::Repair => chooser.of_repair(context.repair_scope().expect("a repair has a scope")),
-        Policy::Goal { .. } => chooser.of_goal(),
-        Policy::Card => chooser.of_card(),
+        Policy::Anchored => chooser.anchored(),
+        Policy::Tight => chooser.tight(),
+        Policy::Natural => chooser.natural(),
+        Policy::Storage => chooser.of_storage(),
     }
 }
 
 struct Chooser<'a> {
-    context: &'a DiagramContext<'a>,
+    context: &'a Context<'a>,
     size: PaneSize,
     stretch: Stretch,
 }
 
 impl<'a> Chooser<'a> {
     /// The usual picture. Once a log has outgrown the room beside the side panel, one without it.
-    fn of_free_play(&self) -> Candidate<'a> {
+    fn of_growing_logs(&self) -> Candidate<'a> {
         let (picture, demand) = self.usual();
         let (demand, scale) = self.stretch.fit(demand);
         let demand =
@@ -74,7 +77,7 @@ impl<'a> Chooser<'a> {
     }
 
     /// All shown nodes have full lanes. The side panel is dropped if the commands need its width.
-    fn of_figure(&self) -> Candidate<'a> {
+    fn natural(&self) -> Candidate<'a> {
         let (picture, demand) = with_demand(Picture::new(self.context, Bystanders::Full));
         let without_side = self.lay_out(demand.without_side());
         let usual = self.lay_out(demand);
@@ -83,27 +86,27 @@ impl<'a> Chooser<'a> {
         Candidate { picture, layout: if gives_way { without_side } else { usual } }
     }
 
-    /// The usual picture. If a question's would scroll, one with only the nodes that it asks about.
-    fn of_card(&self) -> Candidate<'a> {
+    /// The usual picture. If that would scroll, one with only the essential nodes.
+    fn tight(&self) -> Candidate<'a> {
         let usual = self.laid_out(self.usual());
-        match &self.context.lesson.asked_nodes {
-            Some(asked) if usual.layout.scrolls => self.laid_out(self.featuring(asked)),
+        match &self.context.room.essential_nodes {
+            Some(nodes) if usual.layout.scrolls => self.laid_out(self.featuring(nodes)),
             _ => usual,
         }
     }
 
-    /// The usual picture. If that would scroll at the goal's start, or have small text on a slide,
-    /// one with only the nodes that the goal names.
-    fn of_goal(&self) -> Candidate<'a> {
+    /// The usual picture. If that would scroll at the anchor, or have small text in a room, one with
+    /// only the nodes of the anchor.
+    fn anchored(&self) -> Candidate<'a> {
         let (picture, demand) = self.usual();
         let is_crowded = |entries| {
-            let is_slide = self.context.audience == Audience::Room;
-            is_slide && demand.lanes.len() > MAX_LARGE_LANES
+            let is_projected = self.context.audience == Audience::Room;
+            is_projected && demand.lanes.len() > MAX_LARGE_LANES
                 || self.lay_out(demand.with_entries(entries)).scrolls
         };
-        match &self.context.lesson.goal {
-            Some(goal) if !goal.nodes.is_empty() && is_crowded(goal.entries) => {
-                self.laid_out(self.featuring(&goal.nodes))
+        match &self.context.room.fit {
+            Fit::Anchored(anchor) if !anchor.nodes.is_empty() && is_crowded(anchor.entries) => {
+                self.laid_out(self.featuring(&anchor.nodes))
             }
             _ => self.laid_out((picture, demand)),
         }
@@ -142,8 +145,8 @@ impl<'a> Chooser<'a> {
     fn usual(&self) -> (Picture<'a>, Demand) {
         let picture = Picture::new(self.context, Bystanders::Thin);
         let demand = Demand::with_alternative(&picture);
-        let card = self.context.lesson.destination.as_ref().unwrap_or(&demand);
-        if self.stretch.takes_full_lanes(card) {
+        let reserved = self.context.room.reserved.as_ref().unwrap_or(&demand);
+        if self.stretch.takes_full_lanes(reserved) {
             with_demand(Picture::new(self.context, Bystanders::Full))
         } else {
             (picture, demand)

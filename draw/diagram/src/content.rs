@@ -4,20 +4,15 @@
 //! [`disclosure::Disclosure`] allows. The marks and the text for screen readers both come from the
 //! picture, so they hide the same things. A [`demand::Demand`] tells the layout what needs room.
 pub mod context;
-pub mod disclosure;
-mod figure;
 pub mod focus;
-pub mod highlights;
-pub mod inspected;
 pub mod labels;
 pub mod meaning;
 pub mod message_fields;
 pub mod palette;
-pub mod partition;
+pub(crate) mod partition;
 pub mod probes;
-pub mod recent;
+pub(crate) mod recent;
 pub mod style;
-pub mod subject;
 pub mod transit;
 
 pub(crate) mod backoff;
@@ -40,7 +35,6 @@ pub(crate) mod needs;
 pub(crate) mod network;
 pub(crate) mod picture;
 pub(crate) mod places;
-pub(crate) mod policy;
 pub(crate) mod progress;
 pub(crate) mod screen_reader;
 pub(crate) mod sequence;
@@ -50,8 +44,11 @@ pub(crate) mod timer;
 pub(crate) mod values;
 pub(crate) mod variables;
 
-mod chosen;
 mod notes;
 mod ready;
 mod repair;
 mod rows;
+
+pub(crate) mod boundaries;
+pub(crate) mod rules;
+mod series;

@@ -9,7 +9,6 @@ pub mod reading;
 #[cfg(test)]
 pub(crate) use long_logs::{long_logs, long_logs_context};
 
-use crate::context::DiagramContext;
 use cluster::input::{Input, NodeInput};
 use raft_core::{NodeId, ProbeStrategy};
 use script::{self, OpenOptions, library};
@@ -30,7 +29,7 @@ pub fn figure_7() -> Timeline {
 
 /// Returns the id of the current leader.
 pub fn leader(run: &Timeline) -> NodeId {
-    DiagramContext::of_run(run).run.leaders().first().expect("there is a leader").id
+    status::leader(&run.lab().nodes()).expect("there is a leader").id
 }
 
 pub fn push_input(run: &mut Timeline, input: Input) {

@@ -3,7 +3,7 @@
 //! A [`Layout`] depends on a [`Demand`] and the pane, but never on translated text, so both
 //! languages have the same layout. `Layout::new` chooses it in this order:
 //!
-//! 1. The pane's width and the `Policy` give a `PaneKind`. The number of nodes has no effect on it.
+//! 1. The pane's width and the `Rules` give a `PaneKind`. The number of nodes has no effect on it.
 //! 2. [`candidates`](arrangement::candidates) lists the arrangements for that kind, best first.
 //! 3. The first candidate that fits beside the picture's required side panel is used. If none fits,
 //!    the last one gets the width that it needs, and the pane scrolls sideways.
@@ -110,7 +110,7 @@ impl Layout {
         scale: Scale,
         scrolled_to: Option<RangeInclusive<Index>>,
     ) -> Self {
-        let pane = PaneKind::new(demand.policy, size, scale);
+        let pane = PaneKind::new(demand.rules, size, scale);
         let room =
             Room { width: scale.undo(size.width), height: scale.undo(size.height), scale, pane };
         let sample = demand.reserved();
@@ -260,7 +260,7 @@ impl Layout {
             let is_low = lane.is_thin && !is_in_corner;
             let least = if is_low { least.min(MIN_THIN_LINE_BESIDE_SIDE) } else { least };
             let mut spacing = spacing(row);
-            if demand.is_focused && lane.is_thin && has_side {
+            if demand.rules.is_focused && lane.is_thin && has_side {
                 spacing.above = if is_in_corner && row == 0 { UNDER_HEADING } else { UNDER_BORDER };
             }
             let mut rows = Rows::new(demand, row, self.arrangement, &self.words, spacing);

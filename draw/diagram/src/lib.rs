@@ -21,9 +21,11 @@ mod content;
 pub mod fixture;
 mod layout;
 mod marks;
+pub mod request;
 #[cfg(test)]
 mod tests;
 
+pub use content::context::run::progress_of;
 pub use content::demand::Demand;
 pub use content::entries::change_label;
 pub use content::message_look::{MarkerKind, MessageLook, MessageStyle};
@@ -31,8 +33,7 @@ pub use content::network::movement::Movement;
 pub use content::screen_reader::{DiagramTextVm, TableVm};
 pub use content::sequence::MessageWords;
 pub use content::{
-    context, disclosure, focus, highlights, inspected, labels, meaning, message_fields, palette,
-    partition, probes, recent, style, subject, transit,
+    context, focus, labels, meaning, message_fields, palette, probes, style, transit,
 };
 pub use font::Font;
 pub use layout::arrangement::{Arrangement, CellSize, Folding, LaneForm};
@@ -50,31 +51,71 @@ pub use marks::{legend, sequence};
 use choice::Candidate;
 use content::network::Network;
 use content::picture::Picture;
-use content::policy::Policy;
+use content::probes::ProbesContext;
 use content::screen_reader;
 use content::thin::Bystanders;
-use context::DiagramContext;
+use context::Context;
+pub use request::Request;
+use request::look::Diagram;
 use std::rc::Rc;
 
-/// Draws the logs pane for `context`, without animation.
-pub fn from_context(context: &DiagramContext, size: PaneSize) -> DiagramVm {
+/// A drawn diagram.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Marks {
+    /// Logs, Storage or Backoff.
+    Lanes(Rc<DiagramVm>),
+    Network(Rc<NetworkVm>),
+}
+
+/// Draws the picture that `request` describes.
+pub fn draw(request: &Request) -> Marks {
+    let context = Context::new(request);
+    let lanes = match request.look.diagram {
+        Diagram::Logs | Diagram::Storage => lanes(&context, request.size),
+        Diagram::Backoff => marks::probes::draw(&ProbesContext::new(request), request.size),
+        Diagram::Network => return Marks::Network(Rc::new(network(&context, request.size))),
+    };
+    let network = request.network.beside_lanes.map(|size| Rc::new(network(&context, size)));
+    Marks::Lanes(Rc::new(DiagramVm { network, ..lanes }))
+}
+
+impl Marks {
+    pub fn lanes(&self) -> Option<&Rc<DiagramVm>> {
+        match self {
+            Self::Lanes(lanes) => Some(lanes),
+            Self::Network(_) => None,
+        }
+    }
+
+    /// Returns the drawing of the network, whether it is the diagram or beside the lanes.
+    pub fn network(&self) -> Option<&Rc<NetworkVm>> {
+        match self {
+            Self::Lanes(lanes) => lanes.network.as_ref(),
+            Self::Network(network) => Some(network),
+        }
+    }
+
+    /// Returns the diagram without its controls, and without a network beside it.
+    pub fn still(&self) -> Still {
+        match self {
+            Self::Lanes(lanes) => Still::of_lanes(lanes),
+            Self::Network(network) => Still::of_network(network),
+        }
+    }
+}
+
+fn lanes(context: &Context, size: PaneSize) -> DiagramVm {
     let Candidate { picture, layout } = choice::best(context, size);
     let mut vm = marks::draw(&picture, &layout);
     // Screen readers need no room, so a repair takes no lane from them.
-    if context.policy() == Policy::Repair && picture.lanes.iter().any(|it| it.thin.is_some()) {
+    if context.rules.holds_repair && picture.lanes.iter().any(|it| it.thin.is_some()) {
         let full = Picture::featuring(context, None, Bystanders::Full);
         vm.text = Rc::new(screen_reader::text(&full, &layout.columns.spans()));
     }
     vm
 }
 
-/// Draws the Backoff diagram.
-pub fn backoff(context: &probes::ProbesContext, size: PaneSize) -> DiagramVm {
-    marks::probes::draw(context, size)
-}
-
-/// Draws the network for `context`.
-pub fn network(context: &DiagramContext, size: PaneSize) -> NetworkVm {
+fn network(context: &Context, size: PaneSize) -> NetworkVm {
     let traffic = &context.run.traffic;
     let is_moving = traffic.is_moving && traffic.now_ms.is_some();
     marks::network::draw(Network::new(context), size, context.audience, is_moving)

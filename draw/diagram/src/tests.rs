@@ -21,6 +21,8 @@ use crate::fixture::{
     cluster_with_proposal, elected_cluster, figure_7, leader, long_logs, long_logs_context,
     overlaps, propose, push_input, step_until_event,
 };
+use crate::request::look::Look;
+use crate::request::room::Fit;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::{Input, NetworkInput, NodeInput};
 use expect_test::expect;
@@ -35,16 +37,39 @@ const PHONE: PaneSize = PaneSize::new(378.0, 488.0);
 const SMALLEST: PaneSize = PaneSize::new(308.0, 400.0);
 const LARGEST: PaneSize = PaneSize::new(1400.0, 900.0);
 
+fn of_run(run: &Timeline) -> Request<'_> {
+    in_view(run, Depth::Etcd)
+}
+
+fn in_view(run: &Timeline, depth: Depth) -> Request<'_> {
+    Request::new(run, Look::of_logs(depth), APP)
+}
+
+/// Makes the picture tight, and only about its subject, as on a card.
+fn about_subject(request: &mut Request) {
+    (request.room.fit, request.details.is_about_subject) = (Fit::Tight, true);
+}
+
+fn draw_lanes(request: &Request, size: PaneSize) -> DiagramVm {
+    let marks = crate::draw(&Request { size, ..request.clone() });
+    DiagramVm::clone(marks.lanes().unwrap())
+}
+
+fn draw_network(request: &Request, size: PaneSize) -> NetworkVm {
+    let look = Look { diagram: Diagram::Network, ..request.look.clone() };
+    NetworkVm::clone(crate::draw(&Request { look, size, ..request.clone() }).network().unwrap())
+}
+
 /// Draws the diagram, and panics if one of its texts overlaps anything.
-fn checked(context: &DiagramContext, size: PaneSize) -> DiagramVm {
-    let vm = from_context(context, size);
+fn checked(request: &Request, size: PaneSize) -> DiagramVm {
+    let vm = draw_lanes(request, size);
     let faults = overlaps::faults(&vm);
     assert!(faults.is_empty(), "{:?} in {size:?}: {faults:#?}", vm.arrangement);
     vm
 }
 
 fn draw(run: &Timeline) -> DiagramVm {
-    checked(&DiagramContext::of_run(run), APP)
+    checked(&of_run(run), APP)
 }
 
 fn run_to_end(source: &str) -> Timeline {

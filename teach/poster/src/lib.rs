@@ -6,10 +6,11 @@
 mod tests;
 
 use bilingual::html::xml_text;
-use diagram::context::DiagramContext;
-use diagram::disclosure::{Disclosure, Quiz};
-use diagram::subject::{Layer, Layers};
-use diagram::{DiagramVm, PaneSize, Still};
+use diagram::request::look::Layer;
+use diagram::request::look::Layers;
+use diagram::request::look::Look;
+use diagram::request::room::{Fit, Room};
+use diagram::{Marks, PaneSize, Request, Still};
 use i18n::{Depth, Locale};
 use svg::Writer;
 use timeline::Timeline;
@@ -25,8 +26,7 @@ const PANE: PaneSize = PaneSize::new(688.0, 4_000.0);
 /// `#zh`. The title describes the drawn logs for screen readers.
 pub fn draw(run: &Timeline, view: Depth, hidden: &[&str]) -> String {
     let hidden = Layers::from_iter(hidden.iter().filter_map(|word| Layer::from_word(word)));
-    let [english, chinese] =
-        [Locale::EN, Locale::ZH].map(|it| Still::of_lanes(&logs(run, it, view, hidden)));
+    let [english, chinese] = [Locale::EN, Locale::ZH].map(|it| logs(run, it, view, hidden).still());
     let (width, height) = english.size();
 
     let mut writer = Writer::light_or_dark();
@@ -49,11 +49,10 @@ pub fn draw(run: &Timeline, view: Depth, hidden: &[&str]) -> String {
     )
 }
 
-fn logs(run: &Timeline, locale: Locale, view: Depth, hidden: Layers) -> DiagramVm {
-    let mut context = DiagramContext { locale, ..DiagramContext::in_view(run, view) };
-    context.lesson.disclosure = Disclosure::new(Quiz::None, Layers::ALL.without(hidden));
-    context.show_as_figure();
-    diagram::from_context(&context, PANE)
+fn logs(run: &Timeline, locale: Locale, view: Depth, hidden: Layers) -> Marks {
+    let room = Room { fit: Fit::Natural, prefers_commands: true, ..Room::default() };
+    let look = Look { hidden, ..Look::of_logs(view) };
+    diagram::draw(&Request { locale, room, ..Request::new(run, look, PANE) })
 }
 
 /// Returns the groups of `own` that `other` also has, or else the rest. Both have the same layout.

@@ -37,7 +37,7 @@ fn no_text_of_a_scenario_poster_meets_anything_in_either_language() {
         let run = script::play(source, &OpenOptions::default()).expect("the scenario should run");
         for locale in [Locale::EN, Locale::ZH] {
             let diagram = logs(&run.timeline, locale, Depth::Paper, Layers::default());
-            assert_eq!(overlaps::faults(&diagram), [""; 0], "{id}");
+            assert_eq!(overlaps::faults(diagram.lanes().unwrap()), [""; 0], "{id}");
         }
     }
 }

@@ -25,8 +25,8 @@ pub mod study;
 mod tests;
 
 use crate::action::{Action, Code, Hover, Lecture, Run, Select, Study, Time, View, Why};
-use crate::store::effect::Effect;
 use crate::i18n::{Key, Locale, keys};
+use crate::store::effect::Effect;
 use activity::ResultLink;
 use base::options::Options;
 use base::pending::PendingStart;

@@ -3,8 +3,11 @@
 mod tests;
 
 use course::lesson::{Block, Inline};
-use diagram::subject::MESSAGE_FIELDS;
-pub use diagram::subject::{Diagram, Layer, Layers, Subject};
+pub use diagram::request::look::Diagram;
+pub use diagram::request::look::Layer;
+pub use diagram::request::look::Layers;
+use diagram::request::subject::MESSAGE_FIELDS;
+pub use diagram::request::subject::Subject;
 
 /// Returns the subject of a Predict question. If `is_answered`, it includes the entry that explains
 /// the answer.

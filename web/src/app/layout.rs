@@ -34,7 +34,8 @@ use crate::components::widgets::memo::memo;
 use crate::components::widgets::props::Props;
 use crate::effects::dropped::Dropped;
 use crate::effects::{self};
-use diagram::subject::Diagram;
+use diagram::Marks;
+use diagram::request::look::Diagram;
 use model::action::{Action, Panel, Study, View};
 use model::i18n::{Locale, keys};
 use model::mode::{Offers, PageLayout};
@@ -46,7 +47,6 @@ use model::view_model;
 use model::view_model::learn::lesson::{self, CardVm};
 use model::view_model::narration::NarrationVm;
 use model::view_model::page::announcement;
-use model::view_model::page::main_pane::MainPaneVm;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -55,7 +55,7 @@ use yew::prelude::*;
 struct Layout<'a> {
     store: &'a Store,
     offers: Offers,
-    diagram: MainPaneVm,
+    diagram: Marks,
     network_place: Option<NetworkPlace>,
     narration: Rc<NarrationVm>,
     card: Option<Rc<CardVm>>,
@@ -68,7 +68,7 @@ struct Layout<'a> {
 /// Renders the whole app. `diagram` must belong to the current step of `store`.
 pub(crate) fn render(
     store: &Store,
-    diagram: MainPaneVm,
+    diagram: Marks,
     redraw: Redraw,
     dispatch: &Callback<Action>,
     root: &NodeRef,

@@ -1,12 +1,12 @@
 //! Prepares a redraw during playback over several animation frames: one lays out the diagram, the
 //! next builds the rest of the page, and only the third changes the DOM.
 
-use model::view_model::page::main_pane::MainPaneVm;
+use diagram::Marks;
 use std::cell::RefCell;
 use yew::Html;
 
 enum Stage {
-    Diagram(MainPaneVm),
+    Diagram(Marks),
     Page(Html),
 }
 
@@ -17,13 +17,13 @@ pub(crate) struct StagedRedraw(RefCell<Option<Stage>>);
 impl StagedRedraw {
     /// Starts a redraw with the diagram that this frame has laid out. It replaces an unfinished
     /// one.
-    pub(crate) fn start(&self, diagram: MainPaneVm) {
+    pub(crate) fn start(&self, diagram: Marks) {
         self.0.replace(Some(Stage::Diagram(diagram)));
     }
 
     /// Does the work of the next frame, and returns whether that frame should show the page. Call
     /// this before the store advances, so that `render` sees the same step as the diagram.
-    pub(crate) fn advance(&self, render: impl FnOnce(MainPaneVm) -> Html) -> bool {
+    pub(crate) fn advance(&self, render: impl FnOnce(Marks) -> Html) -> bool {
         let (page, is_ready) = match self.0.take() {
             None => return false,
             Some(Stage::Diagram(diagram)) => (render(diagram), false),

@@ -2,9 +2,11 @@
 use super::panel_tests::markup;
 use crate::components::network::drawing::NetworkDiagram;
 use ::timeline::{Stop, Timeline};
-use diagram::context::DiagramContext;
+use diagram::Request;
 use diagram::fixture::{cluster_with_proposal, elected_cluster, figure_7, overlaps};
+use diagram::request::look::{Diagram, Look};
 use model::i18n::Locale;
+use model::store::base::prefs::Depth;
 use model::store::screen::sizes::Size;
 use model::view_model::playback::timeline;
 use script::{self, OpenOptions};
@@ -12,8 +14,8 @@ use test_support::corpus;
 use yew::html;
 
 async fn logs_markup(run: &Timeline) -> String {
-    let vm =
-        diagram::from_context(&DiagramContext::of_run(run), diagram::PaneSize::new(756.0, 640.0));
+    let vm = diagram::draw(&Request::new(run, Look::of_logs(Depth::Etcd), Size::new(756.0, 640.0)));
+    let vm = diagram::DiagramVm::clone(vm.lanes().unwrap());
     markup(vm, |props| {
         super::log_diagram::pane(props, None, crate::components::widgets::deferred::Redraw::AtOnce)
     })
@@ -21,7 +23,9 @@ async fn logs_markup(run: &Timeline) -> String {
 }
 
 async fn diagrams_markup(run: &Timeline) -> String {
-    let vm = diagram::network(&DiagramContext::of_run(run), Size::new(399.0, 260.0));
+    let look = Look { diagram: Diagram::Network, ..Look::of_logs(Depth::Etcd) };
+    let vm = diagram::draw(&Request::new(run, look, Size::new(399.0, 260.0)));
+    let vm = diagram::NetworkVm::clone(vm.network().unwrap());
     assert_eq!(overlaps::faults_of_network(&vm), [""; 0]);
     let network_diagram =
         markup(vm, |props| html! { <NetworkDiagram ..props.with_vm(&props.vm) /> }).await;

@@ -14,7 +14,7 @@ const PLAIN_STORE_TYPES: [&str; 8] =
     ["Depth", "MeasuredPane", "PanelWidth", "RequestEdit", "Size", "SlidesAction", "Status", "Tab"];
 
 /// The types and modules that own or borrow the store.
-const STATEFUL: [&str; 6] = ["Store", "Scene", "DiagramContext", "fixture", "app", "host"];
+const STATEFUL: [&str; 6] = ["Store", "Scene", "Request", "fixture", "app", "host"];
 
 /// Returns the paths in `code` that have several segments or are imported. Expands lists, so that
 /// `a::{b, c::d}` gives `a::b` and `a::c::d`.

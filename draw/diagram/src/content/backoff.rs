@@ -1,17 +1,19 @@
 //! A rejected append, from the follower's failed check and its hint to the leader's search.
 use super::caption::{Anchor, Caption};
-use super::context::{DiagramContext, Mode};
+use super::context::Context;
 use super::deleted::Deleted;
 use super::index_set::Span;
-use super::inspected::Target;
 use super::labels;
-use super::progress::{Progress, caret_names};
-use super::subject::Layer;
+use super::labels::caret_names;
+use super::message_label::hint_wording;
+use super::progress::Progress;
+use crate::request::inspected::Target;
+use crate::request::look::Layer;
 use causes::evidence::{self, BackoffPart, Rejection, Repair};
 use cluster::event::LogEvent;
 use cluster::view::{MessageView, NodeView};
 use i18n::{args, keys};
-use raft_core::{EntryId, Index, MessageType, ProbeStrategy, ProgressState};
+use raft_core::{EntryId, Index, MessageType, ProgressState};
 
 /// The checks in a follower's log, and the moves of `Next` that they have caused.
 #[derive(Default)]
@@ -53,7 +55,7 @@ pub(super) struct Rejections {
 
 impl Rejections {
     pub(super) fn new(
-        context: &DiagramContext,
+        context: &Context,
         node: &NodeView,
         progress: Option<&Progress>,
         deleted: Option<&Deleted>,
@@ -85,7 +87,7 @@ impl Rejections {
         if let Some(repair) = repair {
             rejections.hints.extend(repair.rejections.iter().map(|it| it.hint.index));
         }
-        if context.lesson.disclosure.verdicts {
+        if context.disclosure.verdicts {
             rejections.add_move(context, latest);
         }
         // A rejected probe has a caption until `Next` moves. Any other has one only in free play or
@@ -93,7 +95,7 @@ impl Rejections {
         let is_subject = match repair {
             Some(repair) => repair.matched.is_none() && latest.is_none(),
             None => {
-                context.lesson.mode != Mode::Card || context.subject.layers.has(Layer::Progress)
+                !context.details.is_about_subject || context.subject.layers.has(Layer::Progress)
             }
         };
         if let Some(progress) = progress
@@ -108,11 +110,7 @@ impl Rejections {
     }
 
     /// Marks only the check that has passed. Beside a later `Match`, that would seem to be current.
-    fn of_agreement(
-        context: &DiagramContext,
-        repair: &Repair,
-        progress: Option<&Progress>,
-    ) -> Self {
+    fn of_agreement(context: &Context, repair: &Repair, progress: Option<&Progress>) -> Self {
         if progress.is_some_and(|it| Some(it.matched) > repair.matched) {
             return Rejections::default();
         }
@@ -126,7 +124,7 @@ impl Rejections {
         Rejections { backoff: Some(backoff), captions, ..Rejections::default() }
     }
 
-    fn add_letters(&mut self, context: &DiagramContext, node: &NodeView) {
+    fn add_letters(&mut self, context: &Context, node: &NodeView) {
         let backoff = context.run.evidence.repairs.first().and_then(Repair::handled_rejection);
         if context.narrated.has_letters
             && let Some(backoff) = backoff
@@ -140,12 +138,12 @@ impl Rejections {
     }
 
     /// Labels the last arc, unless a caption counts the arcs of a finished repair.
-    fn add_move(&mut self, context: &DiagramContext, latest: Option<evidence::HandledRejection>) {
+    fn add_move(&mut self, context: &Context, latest: Option<evidence::HandledRejection>) {
         let arcs = self.backoff.as_ref().filter(|it| !it.has_total);
         let Some(&(before, after)) = arcs.and_then(|it| it.moves.last()) else {
             return;
         };
-        let [_, name] = caret_names(context.depth);
+        let [_, name] = caret_names(context.look.depth);
         let wordings = vec![format!("{name} {before} → {after}"), format!("{before} → {after}")];
         self.captions
             .push(Caption::at(Anchor::Track(before), wordings).of_part(BackoffPart::Next).bad());
@@ -160,12 +158,12 @@ impl Rejections {
 
     fn add_hint(
         &mut self,
-        context: &DiagramContext,
+        context: &Context,
         node: &NodeView,
         repair: Option<&Repair>,
         deleted: Option<&Deleted>,
     ) {
-        let disclosure = context.lesson.disclosure;
+        let disclosure = context.disclosure;
         let remembered = repair.and_then(|repair| match repair.matched {
             None if disclosure.leftovers => Some(repair.last()),
             Some(_) if disclosure.verdicts && compares_repairs(context) => Some(repair.first()),
@@ -185,7 +183,7 @@ impl Rejections {
             wordings.push(context.fill(keys::PICTURE_HOPS_HINT_SHORT, args![index = hint.index]));
             let mut caption = Caption::at(anchor, wordings).of_part(BackoffPart::Hint);
             // A card about a finished repair shows which kind of hint it has used.
-            if context.lesson.mode == Mode::Card && !matches!(anchor, Anchor::Hint(_)) {
+            if context.details.is_about_subject && !matches!(anchor, Anchor::Hint(_)) {
                 caption = caption.or_elsewhere(vec![wording]);
             }
             self.captions.push(caption);
@@ -212,7 +210,7 @@ impl Rejections {
 
     fn add_backoff(
         &mut self,
-        context: &DiagramContext,
+        context: &Context,
         node: &NodeView,
         repair: &Repair,
         progress: Option<&Progress>,
@@ -233,7 +231,7 @@ impl Rejections {
             self.captions.extend(reason(context, repair.last()));
         }
         let count = rejected.len();
-        let has_total = context.lesson.disclosure.verdicts
+        let has_total = context.disclosure.verdicts
             && has_agreed
             && (count > 1 || moves.is_empty() || compares_repairs(context));
         if has_total {
@@ -260,7 +258,7 @@ impl Rejections {
         });
     }
 
-    fn add_probe(&mut self, context: &DiagramContext, node: &NodeView, progress: &Progress) {
+    fn add_probe(&mut self, context: &Context, node: &NodeView, progress: &Progress) {
         let Some(index @ 1..) = progress.probed else {
             return;
         };
@@ -270,18 +268,18 @@ impl Rejections {
         }
         let named = &context.subject.values.0;
         let names_other = !named.is_empty() && named.iter().all(|(_, it)| *it != Target::Next);
-        if !context.lesson.disclosure.forecasts || context.is_at_card() && names_other {
+        if !context.disclosure.forecasts || context.is_at_subject() && names_other {
             return;
         }
         let checks = context.fill(keys::PICTURE_REJECT_CHECK, args![index]);
-        let name = format!("{} {}", caret_names(context.depth)[1], progress.next);
+        let name = format!("{} {}", caret_names(context.look.depth)[1], progress.next);
         let whole = context.fill(keys::WORD_LABELLED, args![name, text = checks]);
         self.captions.push(Caption::at(Anchor::Track(progress.next), vec![whole]));
     }
 
     /// Adds the leader's search from the hinted index back to its last entry whose term is at most
     /// the hinted term.
-    fn add_search(&mut self, context: &DiagramContext, node: &NodeView) {
+    fn add_search(&mut self, context: &Context, node: &NodeView) {
         let mut backoffs =
             context.run.evidence.repairs.iter().filter_map(Repair::handled_rejection);
         if let Some(backoff) =
@@ -299,14 +297,14 @@ impl Rejections {
 }
 
 /// Returns whether the picture is a card that compares several finished backoffs.
-fn compares_repairs(context: &DiagramContext) -> bool {
+fn compares_repairs(context: &Context) -> bool {
     let finished = context.run.evidence.repairs.iter().filter(|it| it.matched.is_some());
-    context.lesson.mode == Mode::Card && finished.count() > 1
+    context.details.is_about_subject && finished.count() > 1
 }
 
 /// Returns the hint of a rejection that `node` has just issued, that is in its outbox or in flight,
 /// or that the leader has just handled.
-fn present_hint(context: &DiagramContext, node: &NodeView) -> Option<EntryId> {
+fn present_hint(context: &Context, node: &NodeView) -> Option<EntryId> {
     let in_step = context.run.log_events().rev().find_map(|event| match *event {
         LogEvent::AppRejected { follower, hint, hint_term, .. }
         | LogEvent::RejectHandled { follower, hint, hint_term, stale: false, .. }
@@ -326,7 +324,7 @@ fn present_hint(context: &DiagramContext, node: &NodeView) -> Option<EntryId> {
 /// Returns where the caption of a hint points: at the hinted entry, even if that is now deleted,
 /// but never at an entry that has replaced it.
 fn hint_anchor(
-    context: &DiagramContext,
+    context: &Context,
     node: &NodeView,
     hint: EntryId,
     deleted: Option<&Deleted>,
@@ -347,33 +345,16 @@ fn hint_anchor(
     }
 }
 
-/// Returns the text for a rejection's hint, or `None` if the probe strategy ignores hints.
-pub(super) fn hint_wording(
-    context: &DiagramContext,
-    strategy: ProbeStrategy,
-    EntryId { index, term }: EntryId,
-) -> Option<String> {
-    Some(match strategy {
-        ProbeStrategy::Decrement => return None,
-        ProbeStrategy::LastIndex if context.is_etcd_view() => format!("RejectHint {index}"),
-        _ if context.is_etcd_view() => format!("RejectHint {index}, LogTerm {term}"),
-        ProbeStrategy::TermHint if term > 0 => {
-            context.fill(keys::PICTURE_HOPS_TERM_HINT, args![index, term])
-        }
-        _ => context.fill(keys::PICTURE_HOPS_LAST_INDEX, args![index]),
-    })
-}
-
 /// Returns a caption for the check that has passed, if there is one.
-fn agreement(context: &DiagramContext, repair: &Repair) -> Option<Caption> {
+fn agreement(context: &Context, repair: &Repair) -> Option<Caption> {
     let index = repair.matched?;
     let keys = [keys::PICTURE_HOPS_MATCH, keys::PICTURE_HOPS_MATCH_SHORT];
     let wordings = keys.map(|key| context.fill(key, args![index])).to_vec();
-    context.lesson.disclosure.verdicts.then(|| Caption::at(Anchor::Check(index), wordings))
+    context.disclosure.verdicts.then(|| Caption::at(Anchor::Check(index), wordings))
 }
 
 /// Returns a caption that says why the follower has rejected an append.
-fn reason(context: &DiagramContext, rejection: &Rejection) -> Option<Caption> {
+fn reason(context: &Context, rejection: &Rejection) -> Option<Caption> {
     let index = rejection.index;
     let wording = match rejection.terms {
         None => context.fill(keys::PICTURE_REJECT_LACKS, args![index]),
@@ -385,7 +366,7 @@ fn reason(context: &DiagramContext, rejection: &Rejection) -> Option<Caption> {
 }
 
 /// Returns whether a backoff is in this step, or its explanation is still on screen.
-fn is_told(context: &DiagramContext, backoff: evidence::HandledRejection) -> bool {
+fn is_told(context: &Context, backoff: evidence::HandledRejection) -> bool {
     let is_own = |event: &LogEvent| matches!(*event, LogEvent::RejectHandled { follower, stale: false, .. } if follower == backoff.follower);
     context.narrated.has_letters || context.run.log_events().any(is_own)
 }

@@ -1,10 +1,10 @@
 //! The client that contacts a node. It is shown if its request is pending, has just ended, or is
 //! named by a card.
-use super::context::DiagramContext;
-use super::inspected::Target;
+use super::context::Context;
 use super::labels;
 use super::style::Tone;
-use super::subject::Layer;
+use crate::request::inspected::Target;
+use crate::request::look::Layer;
 use cluster::event::{ClientEvent, Event};
 use cluster::input::{ReadMode, Request};
 use cluster::kv::Reply;
@@ -34,10 +34,8 @@ pub(crate) struct Client {
 }
 
 impl Client {
-    pub(super) fn new(context: &DiagramContext, node: NodeId) -> Option<Self> {
-        if context.run.evidence.history.is_some()
-            || !context.lesson.disclosure.shows(Layer::Clients)
-        {
+    pub(super) fn new(context: &Context, node: NodeId) -> Option<Self> {
+        if context.run.evidence.history.is_some() || !context.shows(Layer::Clients) {
             return None;
         }
         let view = shown_request(context, node)?;
@@ -66,12 +64,12 @@ impl Client {
                 None => vec![context.text(keys::PICTURE_CLIENT_WAITING)],
             },
             tone: match outcome {
-                _ if !context.lesson.disclosure.verdicts => Tone::Neutral,
+                _ if !context.disclosure.verdicts => Tone::Neutral,
                 Some(RequestOutcome::Failed) => Tone::Bad,
                 _ if is_stale(context, view) => Tone::Bad,
                 _ => Tone::Neutral,
             },
-            is_lit: context.lesson.named.has(view.node, Target::Response),
+            is_lit: context.highlights.named.has(view.node, Target::Response),
             has_response: outcome.is_some_and(|it| !matches!(it, RequestOutcome::Unknown { .. })),
             called: view.called,
             description,
@@ -81,23 +79,23 @@ impl Client {
 
 /// Returns whether `node` is a leader that has served the shown request as a lease read, without
 /// confirming its leadership. Always false while a question or a lesson hides that.
-pub(super) fn has_read_by_lease(context: &DiagramContext, node: &NodeView) -> bool {
+pub(super) fn has_read_by_lease(context: &Context, node: &NodeView) -> bool {
     let is_lease_read = |view: &RequestView| {
         let outcome = view.ending.as_ref().map(|ending| &ending.outcome);
         matches!(view.request, Request::Get { mode: ReadMode::Lease, .. })
             && matches!(outcome, Some(RequestOutcome::Answered { .. }))
     };
-    let disclosure = context.lesson.disclosure;
+    let disclosure = context.disclosure;
     let is_leader = node.up && node.role == StateType::Leader;
     is_leader
         && disclosure.verdicts
-        && disclosure.shows(Layer::Clients)
+        && context.shows(Layer::Clients)
         && shown_request(context, node.id).is_some_and(is_lease_read)
 }
 
-fn shown_request<'a>(context: &'a DiagramContext, node: NodeId) -> Option<&'a RequestView> {
+fn shown_request<'a>(context: &'a Context, node: NodeId) -> Option<&'a RequestView> {
     let named = &context.subject.requests;
-    if context.is_at_card() && !named.is_empty() {
+    if context.is_at_subject() && !named.is_empty() {
         named.iter().rfind(|request| request.node == node)
     } else {
         newest_request(context, node)
@@ -107,7 +105,7 @@ fn shown_request<'a>(context: &'a DiagramContext, node: NodeId) -> Option<&'a Re
 /// Returns the request to show for a node: one that ended in this step, or else the newest open
 /// one. A request that ended earlier in the steps that the evidence covers is shown until a client
 /// sends a new request or the node crashes.
-fn newest_request<'a>(context: &'a DiagramContext, node: NodeId) -> Option<&'a RequestView> {
+fn newest_request<'a>(context: &'a Context, node: NodeId) -> Option<&'a RequestView> {
     let requests = context.run.requests.iter().filter(|it| it.node == node);
     let open = requests.clone().filter(|it| it.ending.is_none()).max_by_key(|it| it.called);
     let is_latest = |moment: u64| context.run.requests.iter().all(|other| other.called < moment);
@@ -122,7 +120,7 @@ fn newest_request<'a>(context: &'a DiagramContext, node: NodeId) -> Option<&'a R
     }
 }
 
-fn ends_in_step(context: &DiagramContext, view: &RequestView) -> bool {
+fn ends_in_step(context: &Context, view: &RequestView) -> bool {
     context.run.events.iter().any(|event| {
         matches!(event, Event::Client(
             ClientEvent::RequestAnswered { request, .. }
@@ -134,7 +132,7 @@ fn ends_in_step(context: &DiagramContext, view: &RequestView) -> bool {
 
 /// Once nodes have committed different entries, a read can match the first of those, and still miss
 /// an acknowledged write. Only the check of linearizability notices that.
-fn is_stale(context: &DiagramContext, view: &RequestView) -> bool {
+fn is_stale(context: &Context, view: &RequestView) -> bool {
     match view.ending.as_ref().map(|ending| &ending.outcome) {
         Some(RequestOutcome::Answered { stale: Some(_), .. }) => true,
         Some(RequestOutcome::Answered { reply: Reply::Value(_), .. }) => {
@@ -152,7 +150,7 @@ pub(super) fn request_label(view: &RequestView) -> String {
 }
 
 /// Returns alternative texts for a request's outcome, longest first. An open request has none.
-pub(super) fn response_wordings(context: &DiagramContext, view: &RequestView) -> Vec<String> {
+pub(super) fn response_wordings(context: &Context, view: &RequestView) -> Vec<String> {
     let Some(ending) = &view.ending else {
         return Vec::new();
     };
@@ -161,7 +159,7 @@ pub(super) fn response_wordings(context: &DiagramContext, view: &RequestView) ->
         RequestOutcome::Answered { reply: Reply::Put, .. } => vec![text(keys::PICTURE_CLIENT_OK)],
         RequestOutcome::Answered { reply, .. } => {
             let reply = reply_text(context.locale, reply);
-            if is_stale(context, view) && context.lesson.disclosure.verdicts {
+            if is_stale(context, view) && context.disclosure.verdicts {
                 let whole = context.fill(keys::PICTURE_CLIENT_STALE, args![reply]);
                 vec![whole, text(keys::PICTURE_CLIENT_STALE_SHORT)]
             } else {

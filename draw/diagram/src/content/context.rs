@@ -1,115 +1,123 @@
-//! The input of the diagrams: the run, the selection and the lesson.
-mod entry_source;
-mod lesson;
-mod network;
-mod run;
-mod selection;
+//! What the diagrams read: a request, the state of its run, and the rules that follow from both.
+mod chosen;
+pub(crate) mod entry_source;
+pub(crate) mod policy;
+pub(crate) mod run;
+pub mod sides;
+pub mod traffic;
 
-pub use super::call::CallChanges;
-pub use entry_source::EntrySource;
-pub use lesson::{Goal, LessonContext, Mode, OwnStep};
-pub use network::{NetworkContext, NetworkShare};
-pub(crate) use run::link_settings;
-pub use run::{Impairments, LastSent, RunContext, RunKind, latest_requests, logs_before_advance};
-pub use selection::{Hover, SelectionContext};
-
-use super::chosen;
-use super::inspected::Target;
-use super::policy::Policy;
-use super::subject::{Diagram, Subject};
-use causes::evidence::{Count, Kind, Outcome};
+use super::call::CallChanges;
+use super::rules::Rules;
+use super::style::RoleStyle;
+use super::variables::Variables;
+use crate::request::details::Details;
+use crate::request::disclosure::Disclosure;
+use crate::request::highlights::Highlights;
+use crate::request::inspected::{Inspected, Target};
+use crate::request::look::{Layer, Look};
+use crate::request::moment::Moment;
+use crate::request::narrated::Narrated;
+use crate::request::network::{NetworkChoices, NetworkShare};
+use crate::request::room::{Fit, Room};
+use crate::request::selection::Selection;
+use crate::request::subject::Subject;
+use crate::request::{Audience, Request};
 use causes::why::{Variable, Watch};
-use cluster::input::MessageId;
-use cluster::view::{NodeView, ProgressView};
+use cluster::view::NodeView;
 use i18n::{Key, Locale, args, keys};
 use narration::format::Depth;
-use narration::{StepReports, StepSubject};
+use policy::Policy;
 use raft_core::{Index, NodeId};
-use timeline::Timeline;
+use run::RunContext;
 use timeline::journal::RepairScope;
 
-/// From how far away the diagram is read.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Audience {
-    Desk,
-    /// The user has asked for large type, or for the projector theme.
-    LargeType,
-    /// A presentation, or an embed with the projector theme.
-    Room,
+/// The fields with the names of a [`Request`]'s are those of the request.
+pub struct Context<'a> {
+    pub run: RunContext<'a>,
+    pub(crate) look: &'a Look,
+    pub(crate) room: &'a Room,
+    pub(crate) locale: Locale,
+    pub(crate) audience: Audience,
+    pub(crate) subject: &'a Subject,
+    pub(crate) narrated: &'a Narrated,
+    pub(crate) details: Details,
+    pub(crate) disclosure: Disclosure,
+    pub(crate) highlights: &'a Highlights,
+    pub(crate) selection: &'a Selection,
+    pub(crate) network: &'a NetworkChoices,
+    pub(crate) policy: Policy,
+    pub(crate) rules: Rules,
+    pub(crate) hides_earlier_leader: bool,
+    /// The message that leads to the decision in the picture.
+    pub(crate) deciding_message: Option<u64>,
+    /// What the call in the picture changes.
+    pub(crate) call: Option<CallChanges>,
+    /// The variables of that call.
+    pub(crate) variables: Option<Variables>,
+    /// The entries and values that have an outline.
+    pub(crate) inspected: Inspected,
 }
 
-/// What the headline, the card or the question is about.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Narrated {
-    /// Most important first.
-    pub nodes: Vec<NodeId>,
-    /// The index of the entry whose command the headline quotes.
-    pub entry: Option<Index>,
-    /// A node that has that entry, if the logs can differ at its index.
-    pub holder: Option<NodeId>,
-    /// All indexes that the headline names.
-    pub indexes: Vec<Index>,
-    /// The message that the headline is about.
-    pub message: Option<MessageId>,
-    /// Whether the headline is about the events of the current step.
-    pub is_step: bool,
-    /// Whether the headline alone decides which lanes are tinted and which message is labelled. If
-    /// not, the picture illustrates an author's text and sums up the steps that led to it.
-    pub is_leading: bool,
-    /// Whether the explanation on screen has a letter for each part of the backoff.
-    pub has_letters: bool,
-}
-
-impl Narrated {
-    /// Returns the subject of a step's headline, with `is_leading` set.
-    pub fn of_headline(step: &StepReports) -> Self {
-        let StepSubject { nodes, entry, indexes, message, .. } = step.subject.clone();
-        Narrated {
-            nodes,
-            entry,
-            holder: None,
-            indexes,
-            message,
-            is_step: step.is_event,
-            is_leading: true,
-            has_letters: false,
+impl<'a> Context<'a> {
+    pub fn new(request: &'a Request) -> Self {
+        let (call, deciding_message) = match request.moment {
+            Moment::Call(call) => (Some(call), None),
+            Moment::Decision { message, .. } => (None, message),
+            _ => (None, None),
+        };
+        let changes =
+            call.and_then(|it| CallChanges::new(it.state, request.locale, request.look.depth));
+        // These values can still be the old ones, which a yellow highlight would deny.
+        let mut inspected = request.selection.inspected.clone();
+        inspected.0.extend(changes.iter().flat_map(|it| &it.values.0));
+        let run = RunContext::new(request);
+        let (policy, rules) = Policy::resolve(request, &run);
+        Context {
+            run,
+            look: &request.look,
+            room: &request.room,
+            locale: request.locale,
+            audience: request.audience,
+            subject: &request.subject,
+            narrated: &request.narrated,
+            details: request.details,
+            disclosure: request.disclosure,
+            highlights: &request.highlights,
+            selection: &request.selection,
+            network: &request.network,
+            policy,
+            rules,
+            hides_earlier_leader: request.hides_earlier_leader(),
+            deciding_message,
+            call: changes,
+            variables: call.and_then(|it| Variables::new(it.calls, it.reach, it.state)),
+            inspected,
         }
     }
-}
 
-/// Everything that the logs pane and the network diagram are drawn from.
-pub struct DiagramContext<'a> {
-    pub run: RunContext<'a>,
-    pub selection: SelectionContext,
-    pub network: NetworkContext,
-    pub lesson: LessonContext,
-    pub subject: Subject,
-    pub narrated: Narrated,
-    pub locale: Locale,
-    pub depth: Depth,
-    pub audience: Audience,
-}
-
-impl<'a> DiagramContext<'a> {
-    /// Returns the context for the current position of a run, in English and in the etcd view.
-    pub fn of_run(run: &'a Timeline) -> Self {
-        DiagramContext::in_view(run, Depth::Etcd)
+    pub(crate) fn shows(&self, layer: Layer) -> bool {
+        !self.look.hidden.has(layer)
     }
 
-    /// Like [`of_run`](Self::of_run), in either view.
-    pub fn in_view(run: &'a Timeline, depth: Depth) -> Self {
-        let read_only = !run.lab().is_interactive();
-        let step = narration::describe_step(run.lab(), run.events(), depth);
-        DiagramContext {
-            run: RunContext::new(run, &step.subject),
-            selection: SelectionContext { read_only, ..SelectionContext::default() },
-            network: NetworkContext::default(),
-            lesson: LessonContext::free_play(),
-            subject: Subject::default(),
-            narrated: Narrated::of_headline(&step),
-            locale: Locale::EN,
-            depth,
-            audience: Audience::Desk,
+    pub(crate) fn is_anchored(&self) -> bool {
+        matches!(self.room.fit, Fit::Anchored(_))
+    }
+
+    /// Returns the leader whose `Progress` is shown: the preferred one, or else the one with the
+    /// highest term.
+    pub(crate) fn shown_leader(&self) -> Option<&NodeView> {
+        let leaders = self.run.leaders();
+        let preferred = leaders.iter().find(|it| self.selection.preferred_leader == Some(it.id));
+        preferred.or(leaders.first()).copied()
+    }
+
+    /// Like [`RoleStyle::new`], but tells a learner from a voter.
+    pub(crate) fn role_style(&self, node: &NodeView) -> RoleStyle {
+        match RoleStyle::new(node.up, node.role) {
+            RoleStyle::Follower if self.run.role_key(node) == keys::ROLE_LEARNER => {
+                RoleStyle::Learner
+            }
+            style => style,
         }
     }
 
@@ -119,63 +127,42 @@ impl<'a> DiagramContext<'a> {
         self.selection.offers_why.then_some(Watch { node, variable })
     }
 
-    /// Returns whether the picture shows a card itself, and not a step while the run plays to it.
-    pub(crate) fn is_at_card(&self) -> bool {
-        self.lesson.mode == Mode::Card && self.lesson.destination.is_none()
-    }
-
-    /// Returns whether this is the Storage diagram itself, in which every lane is either opened or
-    /// thin. A card can also open a lane, and a run without WALs has nothing to open.
-    pub(crate) fn is_storage_diagram(&self) -> bool {
-        self.subject.diagram == Diagram::Storage
-            && chosen::are_exclusive(self)
-            && self.run.nodes.first().is_some_and(|node| super::places::has_rows(self, node))
-    }
-
-    pub(crate) fn policy(&self) -> Policy {
-        Policy::of(self)
+    /// Returns whether the picture shows its subject itself, and not a step on the way to it.
+    pub(crate) fn is_at_subject(&self) -> bool {
+        self.details.is_about_subject && self.room.reserved.is_none()
     }
 
     /// Returns the repairs for which the layout is fixed.
     pub(crate) fn repair_scope(&self) -> Option<&RepairScope> {
-        if self.policy() == Policy::Repair { self.run.recent.scope.as_deref() } else { None }
+        if self.rules.holds_repair { self.run.recent.scope.as_deref() } else { None }
     }
 
-    /// Returns whether the timers and the votes are only in the drawing of the network. The text of
-    /// a lesson, a script or a question can refer to their column.
+    /// Returns whether the timers and the votes are only in the drawing of the network. An author's
+    /// text or a question can refer to their column.
     pub(crate) fn leaves_elections_to_network(&self) -> bool {
-        let is_about_headline = !self.run.evidence.is_summary && self.lesson.disclosure.forecasts;
-        self.network.share == NetworkShare::Messages && !self.lesson.is_open && is_about_headline
+        let is_about_headline = !self.run.evidence.is_summary && self.disclosure.forecasts;
+        self.network.share == NetworkShare::Messages
+            && !self.details.keeps_elections
+            && is_about_headline
     }
 
-    /// Returns whether the picture is a lecturer's slide about the votes of an election, on which
-    /// an earlier leader would only distract.
-    pub fn is_slide_about_votes(&self) -> bool {
-        let is_open_election =
-            |count: &Count| count.decision.kind() == Kind::Votes && count.outcome == Outcome::Open;
-        self.lesson.own_step == Some(OwnStep::Shown)
-            && self.narrated.is_leading
-            && self.run.evidence.counts.iter().any(is_open_election)
-    }
-
-    /// Returns whether a value is highlighted in yellow. If the card names any values, only those
-    /// are. Otherwise changed values are, except during a card's question, where the highlight
-    /// would look like the answer.
+    /// Returns whether a value is highlighted in yellow. If the text names any values, only those
+    /// are. Otherwise changed values are, unless the highlight would look like an answer.
     pub(crate) fn is_lit(&self, node: NodeId, target: Target, has_changed: bool) -> bool {
-        if self.lesson.named.0.is_empty() {
-            has_changed && (self.lesson.disclosure.verdicts || !self.is_at_card())
+        if self.highlights.named.0.is_empty() {
+            has_changed && (self.disclosure.verdicts || !self.is_at_subject())
         } else {
-            self.lesson.named.has(node, target)
+            self.highlights.named.has(node, target)
         }
     }
 
     /// Returns the translation of `key`.
-    pub fn text(&self, key: Key) -> String {
+    pub(crate) fn text(&self, key: Key) -> String {
         self.locale.get(key).into_owned()
     }
 
     /// Returns the translation of `key` with its placeholders filled in.
-    pub fn fill(&self, key: Key, args: &[(&str, String)]) -> String {
+    pub(crate) fn fill(&self, key: Key, args: &[(&str, String)]) -> String {
         self.locale.format(key, args)
     }
 
@@ -191,19 +178,14 @@ impl<'a> DiagramContext<'a> {
     }
 
     /// Returns whether the etcd view is selected rather than the Paper view.
-    pub fn is_etcd_view(&self) -> bool {
-        self.depth == Depth::Etcd
-    }
-
-    /// Returns a leader's `Progress` for a follower.
-    pub fn progress_of(leader: &NodeView, follower: NodeId) -> Option<&ProgressView> {
-        leader.progress.iter().find(|progress| progress.follower == follower)
+    pub(crate) fn is_etcd_view(&self) -> bool {
+        self.look.depth == Depth::Etcd
     }
 
     /// Returns the highest index at which a node has a committed entry without knowing that it is
     /// committed. Returns 0 if there is no such entry above the node's commit index.
     pub fn last_unknowingly_committed_index(&self, node: &NodeView) -> Index {
-        if !self.lesson.disclosure.forecasts {
+        if !self.disclosure.forecasts {
             return 0;
         }
         let last = node.log.last.min(self.run.entries.committed());

@@ -1,9 +1,8 @@
 //! The content of a count's column: its heading, each voter's status, and the result.
-use super::context::{DiagramContext, Mode};
+use super::context::Context;
 use super::labels;
-use super::side::Panel;
 use super::style::Tone;
-use super::subject::Layer;
+use crate::request::look::Layer;
 use causes::evidence::{Count, Decision, Half, Kind, Outcome, Part, VoterSet};
 use i18n::{Key, args, keys};
 use raft_core::{ConfChangeType, ConfState, NodeId};
@@ -47,8 +46,8 @@ impl CountColumn {
     }
 }
 
-/// Returns the panels of the counts, most important first.
-pub(super) fn panels(context: &DiagramContext) -> Vec<Panel> {
+/// Returns the columns of each panel of counts, most important first.
+pub(super) fn panels(context: &Context) -> Vec<Vec<CountColumn>> {
     let evidence = &context.run.evidence;
     let shown = evidence.counts.iter().filter(|count| is_shown(context, count));
     let mut panels = Vec::from_iter(shown.map(|count| columns(context, &in_view(context, count))));
@@ -56,11 +55,12 @@ pub(super) fn panels(context: &DiagramContext) -> Vec<Panel> {
         panels = vec![panels.into_iter().flatten().collect()];
     }
     panels.splice(0..0, evidence.example.iter().map(|config| examples(context, config)));
-    panels.into_iter().filter(|columns| !columns.is_empty()).map(Panel::Counts).collect()
+    panels.retain(|columns| !columns.is_empty());
+    panels
 }
 
 /// In the Paper view, a candidate has its own vote at once.
-fn in_view(context: &DiagramContext, count: &Count) -> Count {
+fn in_view(context: &Context, count: &Count) -> Count {
     let mut count = count.clone();
     if let Decision::Election { candidate, .. } = count.decision
         && count.outcome == Outcome::Open
@@ -76,25 +76,26 @@ fn in_view(context: &DiagramContext, count: &Count) -> Count {
 
 /// Returns whether to show a count. In free play, a count of acknowledgements is hidden during a
 /// backoff, because it would distract from the backoff.
-fn is_shown(context: &DiagramContext, count: &Count) -> bool {
+fn is_shown(context: &Context, count: &Count) -> bool {
     let evidence = &context.run.evidence;
-    let is_about_backoff = context.lesson.mode == Mode::FreePlay
+    let is_about_backoff = !context.details.is_about_subject
         && count.decision.kind() == Kind::Stored
         && evidence.kinds.contains(&Kind::Rejections);
-    !is_about_backoff && context.lesson.disclosure.shows(Layer::Voters)
+    !is_about_backoff && context.shows(Layer::Voters)
 }
 
 /// Returns a column for each set of voters. Free play has room for only one column, which the two
 /// sets of a joint configuration share.
-fn columns(context: &DiagramContext, count: &Count) -> Vec<CountColumn> {
-    match context.lesson.mode {
-        Mode::FreePlay => vec![column(context, count, &count.sets)],
-        Mode::Card => count.sets.chunks(1).map(|set| column(context, count, set)).collect(),
+fn columns(context: &Context, count: &Count) -> Vec<CountColumn> {
+    if context.details.is_about_subject {
+        count.sets.chunks(1).map(|set| column(context, count, set)).collect()
+    } else {
+        vec![column(context, count, &count.sets)]
     }
 }
 
-fn column(context: &DiagramContext, count: &Count, sets: &[VoterSet]) -> CountColumn {
-    let disclosure = context.lesson.disclosure;
+fn column(context: &Context, count: &Count, sets: &[VoterSet]) -> CountColumn {
+    let disclosure = context.disclosure;
     let mut heading = heading(context, count, &sets[0]);
     if let [VoterSet { half: Some(half), .. }] = sets {
         heading.truncate(2);
@@ -119,14 +120,14 @@ fn column(context: &DiagramContext, count: &Count, sets: &[VoterSet]) -> CountCo
     }
 }
 
-fn half_name(context: &DiagramContext, half: Half) -> String {
+fn half_name(context: &Context, half: Half) -> String {
     context.text(match half {
         Half::Old => keys::PICTURE_COUNT_OLD_VOTERS,
         Half::New => keys::PICTURE_COUNT_NEW_VOTERS,
     })
 }
 
-fn heading(context: &DiagramContext, count: &Count, set: &VoterSet) -> Vec<String> {
+fn heading(context: &Context, count: &Count, set: &VoterSet) -> Vec<String> {
     use keys::PICTURE_COUNT_IN_TERM as IN_TERM;
     let (owner, term) = count.decision.owner().unwrap_or_default();
     let (keys, index, term): (&[Key], _, _) = match count.decision {
@@ -162,12 +163,12 @@ fn heading(context: &DiagramContext, count: &Count, set: &VoterSet) -> Vec<Strin
 }
 
 /// With a rule off, two logs can have different commands at the same index and term.
-fn has_other_command(context: &DiagramContext, nodes: [NodeId; 2], id: raft_core::EntryId) -> bool {
+fn has_other_command(context: &Context, nodes: [NodeId; 2], id: raft_core::EntryId) -> bool {
     let copy = |node| context.run.entry(node, id.index).filter(|it| it.term == id.term);
     matches!(nodes.map(copy), [Some(one), Some(other)] if one.text != other.text)
 }
 
-fn voter(context: &DiagramContext, count: &Count, node: NodeId, part: Option<Part>) -> Voter {
+fn voter(context: &Context, count: &Count, node: NodeId, part: Option<Part>) -> Voter {
     let is_up = context.run.node(node).is_some_and(|it| it.up);
     let is_open = count.outcome == Outcome::Open;
     let is_reached = count.outcome == Outcome::Reached;
@@ -175,7 +176,7 @@ fn voter(context: &DiagramContext, count: &Count, node: NodeId, part: Option<Par
         (None, _) => keys::PICTURE_VOTER_NONE,
         (Some(Part::Counted), _) => {
             let is_shared =
-                context.lesson.disclosure.verdicts && context.run.evidence.shared.contains(&node);
+                context.disclosure.verdicts && context.run.evidence.shared.contains(&node);
             if is_shared {
                 return Voter::Shared(context.text(keys::PICTURE_VOTER_SHARED));
             }
@@ -211,7 +212,7 @@ fn voter(context: &DiagramContext, count: &Count, node: NodeId, part: Option<Par
     Voter::Words(context.text(key), Tone::Neutral)
 }
 
-fn verdict(context: &DiagramContext, count: &Count, sets: &[VoterSet]) -> Verdict {
+fn verdict(context: &Context, count: &Count, sets: &[VoterSet]) -> Verdict {
     let share =
         |key, set: &VoterSet, have: usize| context.fill(key, args![have, all = set.parts.len()]);
     let word = |key, tone, details: Option<String>| Verdict {
@@ -265,23 +266,23 @@ fn verdict(context: &DiagramContext, count: &Count, sets: &[VoterSet]) -> Verdic
 /// Returns whether a card in the Paper view calls the counted entry committed before the leader
 /// knows it. In the paper, an entry of the leader's term is committed once a majority has stored
 /// it. Without a card's text to explain that, a count says only what the leader knows.
-fn is_committed_unknowingly(context: &DiagramContext, count: &Count) -> bool {
+fn is_committed_unknowingly(context: &Context, count: &Count) -> bool {
     let Decision::Commit { leader, entry, .. } = count.decision else {
         return false;
     };
     let last =
         context.run.node(leader).map_or(0, |it| context.last_unknowingly_committed_index(it));
-    let is_paper_card = !context.is_etcd_view() && context.lesson.mode == Mode::Card;
+    let is_paper_card = !context.is_etcd_view() && context.details.is_about_subject;
     is_paper_card && count.is_on_quorum() && last >= entry.index
 }
 
 /// Returns the voters before a membership change: the outgoing voters of a joint configuration, or
 /// else the current voters without the node that the card's entry adds.
-fn earlier_voters(context: &DiagramContext, config: &ConfState) -> Vec<NodeId> {
+fn earlier_voters(context: &Context, config: &ConfState) -> Vec<NodeId> {
     if !config.voters_outgoing.is_empty() {
         return config.voters_outgoing.clone();
     }
-    let named = context.lesson.highlights.focus;
+    let named = context.highlights.focus;
     let change = named.and_then(|(node, index)| context.run.entries.conf_change(node, index));
     let mut voters = config.voters.clone();
     if let Some([added]) = change.as_ref().map(|it| &it.changes[..])
@@ -294,7 +295,7 @@ fn earlier_voters(context: &DiagramContext, config: &ConfState) -> Vec<NodeId> {
 
 /// Returns columns for an example majority of the old voters and a majority of the new voters,
 /// chosen so that the two majorities share as few nodes as possible.
-fn examples(context: &DiagramContext, config: &ConfState) -> Vec<CountColumn> {
+fn examples(context: &Context, config: &ConfState) -> Vec<CountColumn> {
     let (old, new) = (&earlier_voters(context, config), &config.voters);
     let majority = |voters: &[NodeId], avoided: &[NodeId]| {
         let mut chosen = voters.to_vec();
@@ -335,7 +336,7 @@ fn examples(context: &DiagramContext, config: &ConfState) -> Vec<CountColumn> {
 
 /// Describes a count in sentences. `counted` is the text that lists the counted voters.
 fn describe(
-    context: &DiagramContext,
+    context: &Context,
     heading: &[String],
     parts: &[(NodeId, Part)],
     counted: Key,
@@ -356,4 +357,9 @@ fn describe(
     }
     sentences.extend(verdict.map(|it| context.sentence(&it.lines)));
     sentences.join(" ")
+}
+
+/// Returns whether the columns of a panel count the votes of an election.
+pub(super) fn are_votes(columns: &[CountColumn]) -> bool {
+    columns.iter().any(|it| matches!(it.decision, Some(Decision::Election { .. })))
 }

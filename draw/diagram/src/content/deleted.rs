@@ -1,10 +1,10 @@
 //! The entries that were removed from a log, with the cause.
 use super::caption::{Anchor, Caption};
-use super::context::DiagramContext;
+use super::context::Context;
 use super::entries::Entry;
 use super::index_set::Span;
 use super::labels;
-use super::subject::Layer;
+use crate::request::look::Layer;
 use causes::evidence::Removal;
 use cluster::event::TruncateReason;
 use cluster::view::{EntryView, NodeView, StorageView};
@@ -32,7 +32,7 @@ pub(crate) struct Deleted {
 }
 
 impl Deleted {
-    pub(super) fn new(context: &DiagramContext, node: &NodeView) -> Option<Self> {
+    pub(super) fn new(context: &Context, node: &NodeView) -> Option<Self> {
         let stale = if context.is_etcd_view() { stale_entries(context, node) } else { Vec::new() };
         let removal = context.run.struck(node.id).map(|it| &*it.removal);
         // A conflict replaces everything after it, so the stale entries end where `Storage` ends.
@@ -57,7 +57,7 @@ impl Deleted {
             let wordings = keys.map(|key| context.text(key)).to_vec();
             deleted.captions.push(deleted.caption(context, wordings));
         } else if let Some(removal) = removal
-            && context.lesson.disclosure.verdicts
+            && context.disclosure.verdicts
         {
             deleted.explain(context, node, removal);
         }
@@ -75,7 +75,7 @@ impl Deleted {
         Some(deleted)
     }
 
-    fn explain(&mut self, context: &DiagramContext, node: &NodeView, removal: &Removal) {
+    fn explain(&mut self, context: &Context, node: &NodeView, removal: &Removal) {
         let (first, last) = self.span;
         if self.is_torn {
             let keys = [keys::PICTURE_STRUCK_TORN, keys::PICTURE_STRUCK_TORN_SHORT];
@@ -98,7 +98,7 @@ impl Deleted {
 
     /// Returns a caption for the removed entries. If it has to move away from them, it names their
     /// index range, followed by the shortest of `wordings` or by a note that they were lost.
-    fn caption(&self, context: &DiagramContext, wordings: Vec<String>) -> Caption {
+    fn caption(&self, context: &Context, wordings: Vec<String>) -> Caption {
         let (range, fate) = (labels::range(self.span), &wordings[wordings.len() - 1]);
         let entries = labels::entries(context.locale, self.span.0, self.span.1);
         // The text calls the entries "old" only if raft has replaced them.
@@ -115,12 +115,12 @@ impl Deleted {
 
 /// Says what a conflict has removed, for a caption that is not beside the removed entries. It is
 /// then near the new ones, which must not seem to be stale or deleted.
-pub(super) fn replaced(context: &DiagramContext, removal: &Removal) -> Option<String> {
+pub(super) fn replaced(context: &Context, removal: &Removal) -> Option<String> {
     let TruncateReason::Conflict { index, .. } = removal.reason else {
         return None;
     };
     let fate = context.text(keys::PICTURE_STRUCK_REPLACED);
-    let shows_commands = context.lesson.disclosure.shows(Layer::Commands);
+    let shows_commands = context.shows(Layer::Commands);
     Some(match &removal.entries[..] {
         [only] if shows_commands && !only.text.is_empty() => format!("{} {fate}", only.text),
         _ => context.fill(
@@ -132,7 +132,7 @@ pub(super) fn replaced(context: &DiagramContext, removal: &Removal) -> Option<St
 
 /// Returns the first and the last few entries that are in `Storage` but no longer in the log.
 /// `StorageView` lists only the first few, but the last ones are the least likely to be folded.
-fn stale_entries(context: &DiagramContext, node: &NodeView) -> Vec<EntryView> {
+fn stale_entries(context: &Context, node: &NodeView) -> Vec<EntryView> {
     let StorageView { mut stale, last, .. } = context.run.storage(node);
     if let Some(known) = stale.last().map(|it| it.index)
         && known < last
@@ -145,7 +145,7 @@ fn stale_entries(context: &DiagramContext, node: &NodeView) -> Vec<EntryView> {
 }
 
 /// Says why entries were removed, longest wording first.
-pub(super) fn cause(context: &DiagramContext, removal: &Removal) -> Vec<String> {
+pub(super) fn cause(context: &Context, removal: &Removal) -> Vec<String> {
     let keys: &[_] = match removal.reason {
         // With a rule off, an append also deletes the entries that it matches.
         TruncateReason::Conflict { old_term, new_term, .. } if old_term == new_term => {

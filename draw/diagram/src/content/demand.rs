@@ -1,7 +1,7 @@
 //! What a picture needs room for. The layout knows nothing else about the picture.
-use super::fold_boundaries::Boundaries;
+use super::boundaries::Boundaries;
 use super::index_set::IndexSet;
-use super::policy::Policy;
+use super::rules::Rules;
 use raft_core::{Index, NodeId};
 use std::rc::Rc;
 
@@ -13,17 +13,12 @@ const MIN_PASSING_ENTRIES: Index = 4;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Demand {
-    pub(crate) policy: Policy,
+    pub(crate) rules: Rules,
     pub(crate) is_etcd: bool,
     /// Whether a lane has four values, and not the two of the Paper view.
     pub(crate) has_etcd_values: bool,
     /// Whether the lanes share all the height of the pane.
     pub(crate) fills_height: bool,
-    /// Whether a focus or the Storage diagram has chosen the full lanes. They get all the height
-    /// that they can, so a message's label is in the ruler and not on the borders.
-    pub(crate) is_focused: bool,
-    /// Whether those lanes are all opened.
-    pub(crate) is_storage: bool,
     /// From top to bottom.
     pub(crate) lanes: Vec<LaneDemand>,
     /// The number of bars under each log.
@@ -198,13 +193,13 @@ impl Demand {
     pub(crate) fn reserved(&self) -> Option<Self> {
         match &self.repair {
             Some(repair) => Some(Demand { log: repair.log.clone(), ..self.clone() }),
-            None if self.policy == Policy::SteadyWrites => Some(self.with_passing_entries()),
+            None if self.rules.passes_entries => Some(self.with_passing_entries()),
             None => None,
         }
     }
 
     pub(crate) fn without_side(&self) -> Self {
-        let fills_corners = self.is_focused && self.side.fills_corners;
+        let fills_corners = self.rules.is_focused && self.side.fills_corners;
         let side = SideDemand { is_given_up: true, fills_corners, ..SideDemand::default() };
         Demand { side, ..self.clone() }
     }
@@ -222,7 +217,7 @@ impl Demand {
         let newest = IndexSet::of((last + 1 - MIN_PASSING_ENTRIES, last));
         let mut sample = self.with_entries(last);
         sample.log = LogDemand { unsettled: newest.clone(), essential: newest, ..sample.log };
-        Demand { policy: self.policy, history_rows: self.history_rows, ..sample }
+        Demand { rules: self.rules, history_rows: self.history_rows, ..sample }
     }
 
     /// Returns this demand with its logs replaced by `count` unsettled entries, and without a
@@ -234,10 +229,12 @@ impl Demand {
             unsettled: IndexSet::of((1, count)),
             ..Default::default()
         };
-        let policy = match self.policy {
-            Policy::SteadyWrites | Policy::Repair => Policy::FreePlay,
-            policy => policy,
-        };
-        Demand { policy, log, repair: None, history_rows: None, ..self.clone() }
+        Demand {
+            rules: self.rules.for_growing_logs(),
+            log,
+            repair: None,
+            history_rows: None,
+            ..self.clone()
+        }
     }
 }

@@ -1,7 +1,8 @@
 //! The texts of an entry: the text in its cell, and its description.
-use super::context::{DiagramContext, EntrySource};
+use super::context::Context;
 use super::index_set::Span;
 use super::labels;
+use crate::content::context::entry_source::EntrySource;
 use causes::first_where;
 use causes::why::{Variable, Watch};
 use cluster::view::{Durability, EntryView, NodeView};
@@ -34,7 +35,7 @@ pub(crate) struct Entry {
 }
 
 /// Returns the entries of a node's log within `span`.
-pub(super) fn in_log(context: &DiagramContext, node: NodeId, (first, last): Span) -> Vec<Entry> {
+pub(super) fn in_log(context: &Context, node: NodeId, (first, last): Span) -> Vec<Entry> {
     let offset = context.run.node(node).map_or(0, |it| it.log.unstable_offset);
     let entry = |view: &EntryView| {
         let is_in_unstable = context.is_etcd_view() && view.index >= offset;
@@ -60,7 +61,7 @@ pub(super) fn in_log(context: &DiagramContext, node: NodeId, (first, last): Span
 
 impl Entry {
     /// Returns an entry with only its term and its command.
-    pub(super) fn plain(context: &DiagramContext, node: NodeId, view: &EntryView) -> Self {
+    pub(super) fn plain(context: &Context, node: NodeId, view: &EntryView) -> Self {
         let kind = match view.text.split_once(' ') {
             _ if view.conf_change => context.text(keys::PICTURE_CELL_KIND_CHANGE),
             Some((verb @ ("cas" | "del"), _)) => verb.to_owned(),
@@ -83,7 +84,7 @@ impl Entry {
 
 /// Returns the text for an entry's cell: its command, `no-op`, or the name of its membership
 /// change.
-pub(super) fn command(context: &DiagramContext, node: NodeId, entry: &EntryView) -> String {
+pub(super) fn command(context: &Context, node: NodeId, entry: &EntryView) -> String {
     match change(context, node, entry) {
         Some(change) if is_joint(&change) => context.text(keys::PICTURE_CHANGE_ENTER),
         Some(change) => change_label(context.locale, &change),
@@ -94,7 +95,7 @@ pub(super) fn command(context: &DiagramContext, node: NodeId, entry: &EntryView)
 }
 
 /// Describes an entry's data in words, for tooltips and screen readers.
-pub(super) fn describe(context: &DiagramContext, node: NodeId, entry: &EntryView) -> String {
+pub(super) fn describe(context: &Context, node: NodeId, entry: &EntryView) -> String {
     if !entry.conf_change {
         return command(context, node, entry);
     }
@@ -108,11 +109,7 @@ pub(super) fn describe(context: &DiagramContext, node: NodeId, entry: &EntryView
 }
 
 /// Returns the membership change in a node's entry, if it has one whose data is known.
-pub(super) fn change(
-    context: &DiagramContext,
-    node: NodeId,
-    entry: &EntryView,
-) -> Option<ConfChangeV2> {
+pub(super) fn change(context: &Context, node: NodeId, entry: &EntryView) -> Option<ConfChangeV2> {
     // The entry might have been replaced by another at the same index.
     if !entry.conf_change || context.run.term_at(node, entry.index) != Some(entry.term) {
         return None;
@@ -163,7 +160,7 @@ pub fn change_label(locale: Locale, change: &ConfChangeV2) -> String {
 
 /// Returns, for each command that the card names, the last index at which it occurs in a node's
 /// log.
-pub(super) fn named_commands(context: &DiagramContext, node: &NodeView) -> Vec<Index> {
+pub(super) fn named_commands(context: &Context, node: &NodeView) -> Vec<Index> {
     let commands = &context.subject.commands;
     if commands.is_empty() {
         return Vec::new();
@@ -175,7 +172,7 @@ pub(super) fn named_commands(context: &DiagramContext, node: &NodeView) -> Vec<I
 }
 
 /// Returns the indexes of the commands that the card names, in all logs.
-pub(super) fn indexes_of_commands(context: &DiagramContext) -> Vec<Index> {
+pub(super) fn indexes_of_commands(context: &Context) -> Vec<Index> {
     context.run.nodes.iter().flat_map(|node| named_commands(context, node)).collect()
 }
 
@@ -210,7 +207,7 @@ pub(crate) struct Snapshot {
 }
 
 impl Snapshot {
-    pub(super) fn new(context: &DiagramContext, node: &NodeView) -> Option<Self> {
+    pub(super) fn new(context: &Context, node: &NodeView) -> Option<Self> {
         let index = node.log.snapshot.0;
         if index == 0 {
             return None;
@@ -222,7 +219,7 @@ impl Snapshot {
     /// Returns the block for the compacted entries up to `index`. `snapshot` is the index of the
     /// snapshot, which can be higher.
     pub(super) fn covering(
-        context: &DiagramContext,
+        context: &Context,
         index: Index,
         snapshot: Index,
         is_hatched: bool,

@@ -1,7 +1,7 @@
 //! The nodes that a step or a card is about. Their lanes are tinted, and only they have
 //! captions.
 
-use super::context::{DiagramContext, Mode};
+use super::context::Context;
 use super::transit::{affected_messages, selected_message};
 use cluster::event::{Event, NetworkEvent};
 use cluster::view::MessageView;
@@ -47,7 +47,7 @@ pub(super) struct Focus {
 }
 
 impl Focus {
-    pub(super) fn new(context: &DiagramContext, lane_count: usize) -> Self {
+    pub(super) fn new(context: &Context, lane_count: usize) -> Self {
         let mut nodes = distinct(context, candidates(context));
         let with_evidence = distinct(context, context.run.evidence.nodes().collect());
         let is_about_all = context.run.evidence.is_summary
@@ -56,10 +56,10 @@ impl Focus {
         nodes.truncate(MAX_NODES);
         let is_tint_clear = context.narrated.is_leading || !is_about_all;
         // A tint would look like the answer to a card's question.
-        let is_asking = context.lesson.mode == Mode::Card && !context.lesson.disclosure.verdicts;
+        let is_asking = context.details.is_about_subject && !context.disclosure.verdicts;
         let has_tint = lane_count > MAX_UNTINTED_LANES && is_tint_clear && !is_asking;
         let mut tinted = if has_tint { nodes.clone() } else { Vec::new() };
-        if context.lesson.mode == Mode::Card && selected_message(context).is_none() {
+        if context.details.is_about_subject && selected_message(context).is_none() {
             tinted.retain(|node| has_point(context, *node));
         }
         // If the headline decides the tint, evidence such as a backoff can be in an untinted lane,
@@ -80,13 +80,12 @@ impl Focus {
 
 /// Returns whether a card shows evidence or an answer's highlight in a node's lane. An outlined
 /// entry does not count, because it stands out without a tint.
-fn has_point(context: &DiagramContext, node: NodeId) -> bool {
-    context.run.evidence.nodes().any(|it| it == node)
-        || context.lesson.highlights.node(node).is_some()
+fn has_point(context: &Context, node: NodeId) -> bool {
+    context.run.evidence.nodes().any(|it| it == node) || context.highlights.node(node).is_some()
 }
 
 /// Returns the nodes that could be in focus, most important first.
-fn candidates(context: &DiagramContext) -> Vec<NodeId> {
+fn candidates(context: &Context) -> Vec<NodeId> {
     let ends = |message: &MessageView| [message.from, message.to];
     let (evidence, narrated) = (&context.run.evidence, &context.narrated.nodes);
     if let Some(message) = selected_message(context) {
@@ -98,14 +97,14 @@ fn candidates(context: &DiagramContext) -> Vec<NodeId> {
     let has_evidence = |id: &NodeId| evidence.nodes().any(|it| it == *id);
     let mut nodes = Vec::new();
     nodes.extend(narrated.iter().copied().find(has_evidence).or(evidence.nodes().next()));
-    nodes.extend(context.lesson.highlights.focus.map(|(node, _)| node));
+    nodes.extend(context.highlights.focus.map(|(node, _)| node));
     nodes.extend(narrated);
     nodes.extend(evidence.message.iter().flat_map(|it| ends(&it.message)));
     nodes.extend(evidence.nodes());
     nodes
 }
 
-fn distinct(context: &DiagramContext, candidates: Vec<NodeId>) -> Vec<NodeId> {
+fn distinct(context: &Context, candidates: Vec<NodeId>) -> Vec<NodeId> {
     let mut nodes = Vec::new();
     for id in candidates {
         if !nodes.contains(&id) && context.run.node(id).is_some() {

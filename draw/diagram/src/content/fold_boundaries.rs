@@ -1,6 +1,7 @@
-//! The indexes that no fold may cross, because the fold would hide a difference.
+//! Finds the [`Boundaries`] of a picture.
 
-use super::context::DiagramContext;
+use super::boundaries::Boundaries;
+use super::context::Context;
 use super::index_set::Span;
 use super::lane::Lane;
 use super::picture::Picture;
@@ -8,59 +9,14 @@ use causes::first_where;
 use cluster::view::NodeView;
 use raft_core::Index;
 
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Boundaries {
-    /// A fold does not continue after one of these indexes. They are in order.
-    cuts: Vec<Index>,
-    /// The ranges that are folded last: the indexes that the headline names, and those that
-    /// unacknowledged appends or a pending snapshot cover.
-    watched: Vec<Span>,
-}
-
-impl Boundaries {
-    pub(super) fn new(picture: &Picture) -> Self {
-        let named = &picture.context.narrated.indexes;
-        let own_columns = [named.clone(), differences(picture)].concat();
-        let spans =
-            picture.lanes.iter().flat_map(spans).chain(own_columns.iter().map(|it| (*it, *it)));
-        let mut watched = Vec::from_iter(picture.lanes.iter().filter_map(unacknowledged));
-        watched.extend(named.iter().copied().min().zip(named.iter().copied().max()));
-        Boundaries { watched, ..Boundaries::around(spans) }
-    }
-
-    /// Returns the boundaries that keep a fold wholly inside or outside of each range.
-    pub(super) fn around(spans: impl Iterator<Item = Span>) -> Self {
-        let mut cuts =
-            Vec::from_iter(spans.flat_map(|(first, last)| [first.saturating_sub(1), last]));
-        cuts.sort_unstable();
-        Boundaries { cuts, watched: Vec::new() }
-    }
-
-    pub(super) fn include(&mut self, other: &Boundaries) {
-        self.cuts.extend(&other.cuts);
-        self.cuts.sort_unstable();
-        self.cuts.dedup();
-        self.watched.extend(&other.watched);
-    }
-
-    /// Splits ranges of indexes at the boundaries. Returns the pieces in the order in which to fold
-    /// them: oldest first, but those inside a `watched` range last.
-    pub(crate) fn split(&self, runs: Vec<Span>) -> Vec<Span> {
-        let mut pieces = Vec::new();
-        for (mut first, last) in runs {
-            for &cut in &self.cuts {
-                if (first..last).contains(&cut) {
-                    pieces.push((first, cut));
-                    first = cut + 1;
-                }
-            }
-            pieces.push((first, last));
-        }
-        let is_watched =
-            |piece: &Span| self.watched.iter().any(|it| it.0 <= piece.0 && piece.1 <= it.1);
-        let (watched, others): (Vec<_>, Vec<_>) = pieces.into_iter().partition(is_watched);
-        [others, watched].concat()
-    }
+/// Returns the indexes of a picture that no fold may cross.
+pub(super) fn of_picture(picture: &Picture) -> Boundaries {
+    let named = &picture.context.narrated.indexes;
+    let own_columns = [named.clone(), differences(picture)].concat();
+    let spans = picture.lanes.iter().flat_map(spans).chain(own_columns.iter().map(|it| (*it, *it)));
+    let mut watched = Vec::from_iter(picture.lanes.iter().filter_map(unacknowledged));
+    watched.extend(named.iter().copied().min().zip(named.iter().copied().max()));
+    Boundaries { watched, ..Boundaries::around(spans) }
 }
 
 /// Returns the ranges of a lane that a fold must lie wholly inside or outside of.
@@ -97,11 +53,7 @@ pub(super) fn differences(picture: &Picture) -> Vec<Index> {
 }
 
 /// Returns the first index at which two logs have entries of different terms.
-pub(super) fn first_difference(
-    context: &DiagramContext,
-    a: &NodeView,
-    b: &NodeView,
-) -> Option<Index> {
+pub(super) fn first_difference(context: &Context, a: &NodeView, b: &NodeView) -> Option<Index> {
     let differs = |index| context.run.term_at(a.id, index) != context.run.term_at(b.id, index);
     let (first, last) = (a.log.first.max(b.log.first), a.log.last.min(b.log.last));
     // Logs that agree at an index also agree before it.

@@ -1,13 +1,13 @@
 //! The head of a lane: the node, its role, its term and one status.
-use super::context::DiagramContext;
-use super::highlights::LessonHighlight;
-use super::inspected::Target;
+use super::context::Context;
 use super::labels;
 use super::rows::Row;
 use super::side::Panel;
 use super::style::RoleStyle;
-use super::subject::Layer;
 use super::values::Value;
+use crate::request::highlights::Highlight;
+use crate::request::inspected::Target;
+use crate::request::look::Layer;
 use causes::evidence::Decision;
 use causes::why::Variable;
 use cluster::event::{Event, MachineEvent, NodeEvent};
@@ -36,7 +36,7 @@ pub(crate) struct Status {
 }
 
 impl Head {
-    pub(super) fn new(context: &DiagramContext, row: &Row, side: &[Panel]) -> Self {
+    pub(super) fn new(context: &Context, row: &Row, side: &[Panel]) -> Self {
         let node = row.node;
         let (mut has_new_role, mut has_new_term) = (false, false);
         for event in context.run.events {
@@ -55,12 +55,11 @@ impl Head {
         let value = |text, target, has_changed, variable| Value {
             text,
             is_lit: context.is_lit(node.id, target, has_changed),
-            is_inspected: context.selection.inspected.has(node.id, target),
+            is_inspected: context.inspected.has(node.id, target),
             ..Value::with_causes(context, node.id, variable)
         };
-        let style = RoleStyle::of_node(context, node);
-        let has_ring =
-            context.lesson.disclosure.shows(Layer::Election) && style != RoleStyle::Learner;
+        let style = context.role_style(node);
+        let has_ring = context.shows(Layer::Election) && style != RoleStyle::Learner;
         let term = context.fill(keys::PICTURE_HEAD_TERM, args![term = node.term]);
         Head {
             name: labels::node(node.id),
@@ -81,25 +80,25 @@ impl Head {
     }
 }
 
-pub(super) fn answer(context: &DiagramContext, node: NodeId) -> Option<Status> {
-    let highlight = context.lesson.highlights.node(node)?;
+pub(super) fn answer(context: &Context, node: NodeId) -> Option<Status> {
+    let highlight = context.highlights.node(node)?;
     let key = match highlight {
-        LessonHighlight::Picked => keys::PICTURE_HEAD_PICKED,
-        LessonHighlight::Correct => keys::PICTURE_HEAD_ANSWER,
-        LessonHighlight::Incorrect => keys::PICTURE_HEAD_WRONG_ANSWER,
+        Highlight::Picked => keys::PICTURE_HEAD_PICKED,
+        Highlight::Correct => keys::PICTURE_HEAD_ANSWER,
+        Highlight::Incorrect => keys::PICTURE_HEAD_WRONG_ANSWER,
     };
     Some(Status {
         wordings: vec![context.fill(key, args![node = labels::node(node)])],
-        is_lit: highlight != LessonHighlight::Incorrect,
+        is_lit: highlight != Highlight::Incorrect,
     })
 }
 
-fn named_vote(context: &DiagramContext, node: &NodeView) -> Option<Status> {
-    let is_named = context.lesson.named.has(node.id, Target::Vote);
+fn named_vote(context: &Context, node: &NodeView) -> Option<Status> {
+    let is_named = context.highlights.named.has(node.id, Target::Vote);
     is_named.then(|| Status { wordings: vote_wordings(context, node), is_lit: true })
 }
 
-fn vote_wordings(context: &DiagramContext, node: &NodeView) -> Vec<String> {
+fn vote_wordings(context: &Context, node: &NodeView) -> Vec<String> {
     if node.vote == raft_core::NONE {
         return vec![context.text(keys::PICTURE_HEAD_NOT_VOTED)];
     }
@@ -109,7 +108,7 @@ fn vote_wordings(context: &DiagramContext, node: &NodeView) -> Vec<String> {
 
 /// Returns alternative texts for the most important fact about a node that the rest of its lane
 /// does not show.
-fn status(context: &DiagramContext, row: &Row, side: &[Panel]) -> Option<Vec<String>> {
+fn status(context: &Context, row: &Row, side: &[Panel]) -> Option<Vec<String>> {
     let node = row.node;
     let word = |key| Some(vec![context.text(key)]);
     // Any other removed node needs no status, because its role already says "Non-member".
@@ -123,7 +122,7 @@ fn status(context: &DiagramContext, row: &Row, side: &[Panel]) -> Option<Vec<Str
         Some(vec![
             context.fill(keys::PICTURE_HEAD_TRANSFERS_TO, args![target = node.lead_transferee]),
         ])
-    } else if context.is_at_card() && super::client::has_read_by_lease(context, node) {
+    } else if context.is_at_subject() && super::client::has_read_by_lease(context, node) {
         word(keys::PICTURE_HEAD_LEASE)
     } else if let Some(wordings) = vote(context, node, side) {
         Some(wordings)
@@ -142,7 +141,7 @@ fn status(context: &DiagramContext, row: &Row, side: &[Panel]) -> Option<Vec<Str
 
 /// Describes the votes that a candidate has received, unless a side panel counts them. For a
 /// follower, describes its vote while a panel counts that election or it still awaits the leader.
-fn vote(context: &DiagramContext, node: &NodeView, side: &[Panel]) -> Option<Vec<String>> {
+fn vote(context: &Context, node: &NodeView, side: &[Panel]) -> Option<Vec<String>> {
     let is_counted = |id: NodeId| {
         side.iter().flat_map(Panel::counts).any(|column| match column.decision {
             Some(Decision::Election { candidate, term, is_pre_vote }) => {
@@ -159,15 +158,15 @@ fn vote(context: &DiagramContext, node: &NodeView, side: &[Panel]) -> Option<Vec
             && other.term == node.term
             && other.role != StateType::Follower
             // On a card, showing this one vote would suggest that the leader received no other.
-            && !(other.role == StateType::Leader && context.is_at_card())
+            && !(other.role == StateType::Leader && context.is_at_subject())
     };
     let awaits_leader = node.lead == 0 && context.run.nodes.iter().any(is_active);
     match node.role {
         _ if !node.up => None,
         StateType::Candidate | StateType::PreCandidate
-            if context.lesson.disclosure.verdicts && !is_counted(node.id) =>
+            if context.disclosure.verdicts && !is_counted(node.id) =>
         {
-            Some(vec![labels::votes(context.locale, context.depth, node)])
+            Some(vec![labels::votes(context.locale, context.look.depth, node)])
         }
         StateType::Follower if is_counted(node.vote) || awaits_leader => {
             Some(vote_wordings(context, node))
@@ -177,7 +176,7 @@ fn vote(context: &DiagramContext, node: &NodeView, side: &[Panel]) -> Option<Vec
 }
 
 /// Names the nodes that `node` cannot send to although no partition separates them from it.
-fn cut_link(context: &DiagramContext, node: NodeId) -> Option<Vec<String>> {
+fn cut_link(context: &Context, node: NodeId) -> Option<Vec<String>> {
     let sides = super::partition::partition_sides(context);
     let ids = |side: &Vec<usize>| Vec::from_iter(side.iter().map(|at| context.run.nodes[*at].id));
     let mut peers = sides.iter().map(ids).find(|side| side.contains(&node))?;
@@ -192,7 +191,7 @@ fn cut_link(context: &DiagramContext, node: NodeId) -> Option<Vec<String>> {
 
 /// Returns whether `node` is missing from the leader's configuration. The node's own configuration
 /// is not enough, because a node that is down might never learn of its removal.
-fn is_removed(context: &DiagramContext, node: &NodeView) -> bool {
+fn is_removed(context: &Context, node: &NodeView) -> bool {
     context.run.leaders().first().is_some_and(|leader| {
         let config = &leader.config;
         let members = [&config.voters, &config.voters_outgoing, &config.learners];
@@ -203,7 +202,7 @@ fn is_removed(context: &DiagramContext, node: &NodeView) -> bool {
 /// Says whether a node is an old voter, a new voter or both in a joint configuration. If only the
 /// leader knows that, or only the leader knows that the node is a learner, the text names the
 /// leader.
-pub(super) fn membership(context: &DiagramContext, node: &NodeView) -> Option<Vec<String>> {
+pub(super) fn membership(context: &Context, node: &NodeView) -> Option<Vec<String>> {
     // A crashed node has only the configuration in its snapshot.
     if node.up
         && let Some(half) = joint_half(&node.config, node.id)

@@ -1,6 +1,6 @@
 //! The clients' history: a bar for each request, in the order of the events.
 use super::client::{request_label, response_wordings};
-use super::context::DiagramContext;
+use super::context::Context;
 use super::labels;
 use super::style::Tone;
 use causes::evidence::{self, Bar};
@@ -39,7 +39,7 @@ pub(crate) struct HistoryRequest {
 }
 
 impl History {
-    pub(super) fn new(context: &DiagramContext) -> Option<Self> {
+    pub(super) fn new(context: &Context) -> Option<Self> {
         let found = context.run.evidence.history.as_ref()?;
         let request = |(name, bar): (char, &Bar)| HistoryRequest::new(context, name, bar);
         let mut history = History {
@@ -48,7 +48,7 @@ impl History {
             witness: None,
             copy: Vec::new(),
         };
-        if context.lesson.disclosure.verdicts {
+        if context.disclosure.verdicts {
             history.witness = witness(context, found);
             let key = found.bars.first().map(key).unwrap_or_default();
             let value = |(slot, value): &(usize, Option<Arc<str>>)| {
@@ -60,7 +60,7 @@ impl History {
     }
 
     /// Lists the calls, responses and linearization points in order, for screen readers.
-    pub(super) fn describe(&self, context: &DiagramContext) -> Vec<String> {
+    pub(super) fn describe(&self, context: &Context) -> Vec<String> {
         let mut events = Vec::new();
         for (row, it) in self.requests.iter().enumerate() {
             let args = args![
@@ -85,8 +85,8 @@ impl History {
 }
 
 impl HistoryRequest {
-    fn new(context: &DiagramContext, name: char, bar: &Bar) -> Self {
-        let is_judged = context.lesson.disclosure.verdicts;
+    fn new(context: &Context, name: char, bar: &Bar) -> Self {
+        let is_judged = context.disclosure.verdicts;
         let outcome = bar.request.ending.as_ref().map(|it| &it.outcome);
         HistoryRequest {
             client: name.to_string(),
@@ -112,7 +112,7 @@ fn key(bar: &Bar) -> String {
 
 /// Returns the text of a request. A write gets a verb, because a bare `x=1` would look like one of
 /// the values in `History::copy`.
-fn request_text(context: &DiagramContext, bar: &Bar) -> String {
+fn request_text(context: &Context, bar: &Bar) -> String {
     let request = request_label(&bar.request);
     match bar.request.request {
         Request::Put { .. } => context.fill(keys::PICTURE_HISTORY_SET, args![request]),
@@ -121,17 +121,17 @@ fn request_text(context: &DiagramContext, bar: &Bar) -> String {
     }
 }
 
-fn value_text(context: &DiagramContext, value: Option<&Arc<str>>) -> String {
+fn value_text(context: &Context, value: Option<&Arc<str>>) -> String {
     let text = value.map(|value| escape_control_chars(value.clone()).to_string());
     text.unwrap_or_else(|| context.text(keys::REQUESTS_NO_VALUE))
 }
 
 /// Returns alternative texts that name the contacted node and the kind of read. The kind is left
 /// out during a question, because it could give away the result.
-fn asks(context: &DiagramContext, request: &RequestView) -> Vec<String> {
+fn asks(context: &Context, request: &RequestView) -> Vec<String> {
     let node = labels::node(request.node);
     let mode = match request.request {
-        _ if !context.lesson.disclosure.verdicts => None,
+        _ if !context.disclosure.verdicts => None,
         Request::Get { mode: ReadMode::Local, .. } => Some(keys::PICTURE_HISTORY_LOCAL),
         Request::Get { mode: ReadMode::Lease, .. } => Some(keys::PICTURE_HISTORY_LEASE),
         _ => None,
@@ -140,7 +140,7 @@ fn asks(context: &DiagramContext, request: &RequestView) -> Vec<String> {
     keys.map(|key| context.fill(key, args![node = node])).chain([node.clone()]).collect()
 }
 
-fn result(context: &DiagramContext, request: &RequestView) -> Vec<String> {
+fn result(context: &Context, request: &RequestView) -> Vec<String> {
     let key = match request.ending.as_ref().map(|ending| &ending.outcome) {
         None => keys::PICTURE_HISTORY_OPEN,
         Some(RequestOutcome::Unknown { reason: UnknownReason::Crashed }) => {
@@ -155,7 +155,7 @@ fn result(context: &DiagramContext, request: &RequestView) -> Vec<String> {
     vec![whole, context.text(keys::PICTURE_CLIENT_UNKNOWN)]
 }
 
-fn witness(context: &DiagramContext, history: &evidence::History) -> Option<(usize, String)> {
+fn witness(context: &Context, history: &evidence::History) -> Option<(usize, String)> {
     let witness = history.witness.as_ref()?;
     let (key, value) =
         (key(&history.bars[witness.bar]), value_text(context, witness.value.as_ref()));

@@ -58,3 +58,19 @@ pub fn message_label(locale: Locale, depth: Depth, message: &MessageView) -> Str
     let kind = message_name(locale, depth, message.kind);
     format!("{kind} {} → {}", node(message.from), node(message.to))
 }
+
+/// Returns the names of `Match` and `Next` in a view.
+pub(crate) fn caret_names(depth: Depth) -> [&'static str; 2] {
+    match depth {
+        Depth::Etcd => ["Match", "Next"],
+        Depth::Paper => ["matchIndex", "nextIndex"],
+    }
+}
+
+/// Returns the names of the commit index and of the applied index in a view.
+pub(crate) fn index_names(depth: Depth) -> [&'static str; 2] {
+    match depth {
+        Depth::Etcd => ["committed", "applied"],
+        Depth::Paper => ["commitIndex", "lastApplied"],
+    }
+}

@@ -3,7 +3,7 @@ use super::backoff::{Probes, Rejections, Search};
 use super::call::CallChanges;
 use super::caption::Caption;
 use super::client::Client;
-use super::context::DiagramContext;
+use super::context::Context;
 use super::deleted::Deleted;
 use super::entries::Snapshot;
 use super::focus::Focus;
@@ -14,11 +14,11 @@ use super::places::Places;
 use super::progress::Progress;
 use super::rows::Row;
 use super::side::Panel;
-use super::thin::Thin;
 use super::values::{Value, Values};
 use super::variables::Variables;
 use super::{notes, partition, ready};
 use cluster::view::NodeView;
+use i18n::{args, keys};
 use raft_core::{Index, NodeId};
 
 pub(crate) struct Lane {
@@ -74,22 +74,22 @@ impl Lane {
     }
 
     pub(super) fn new(
-        context: &DiagramContext,
+        context: &Context,
         row: &Row,
         leader: Option<&NodeView>,
         focus: &Focus,
         side: &[Panel],
     ) -> Self {
         let node = row.node;
-        // On a card or a goal, a lane with a note about its snapshot always shows its captions.
+        // A lane with a note about its snapshot always shows its captions.
         // Otherwise the node would seem to have discarded entries without a snapshot.
-        let is_on_card = context.lesson.goal.is_some()
-            || context.lesson.is_open && context.run.evidence.is_summary;
+        let notes_snapshots = context.is_anchored()
+            || context.details.notes_snapshots && context.run.evidence.is_summary;
         // The caption of a mark can be about the vote or the voters of any node.
-        let is_at_mark = !context.lesson.is_open && context.run.evidence.is_summary;
+        let notes_votes = !context.details.notes_snapshots && context.run.evidence.is_summary;
         let speaks = focus.speaks(node.id)
-            || is_on_card && notes::snapshot(context, node).is_some()
-            || is_at_mark && !notes::on_election(context, node).is_empty();
+            || notes_snapshots && notes::snapshot(context, node).is_some()
+            || notes_votes && !notes::on_election(context, node).is_empty();
         let progress = leader.and_then(|leader| Progress::new(context, leader, node));
         let places = Places::new(context, node);
         let deleted = if places.is_some() { None } else { Deleted::new(context, node) };
@@ -104,9 +104,11 @@ impl Lane {
         let mut named = Vec::new();
         if speaks {
             named.extend(rejections.named);
-            named.extend(context.lesson.highlights.focus_in(node.id));
+            named.extend(context.highlights.focus_in(node.id));
         }
-        named.extend(context.lesson.named.entries(node.id).flat_map(|(first, last)| first..=last));
+        named.extend(
+            context.highlights.named.entries(node.id).flat_map(|(first, last)| first..=last),
+        );
         Lane {
             node: node.id,
             head: Head::new(context, row, side),
@@ -131,20 +133,14 @@ impl Lane {
                 ..Value::without_causes(context, node.id, Meaning::Ready)
             },
             call_changes: context
-                .selection
                 .call
                 .as_ref()
                 .filter(|it| it.node == node.id)
                 .map(CallChanges::wordings),
-            variables: context
-                .selection
-                .variables
-                .as_ref()
-                .filter(|it| it.node == node.id)
-                .cloned(),
+            variables: context.variables.as_ref().filter(|it| it.node == node.id).cloned(),
             named,
             named_deleted: if speaks { rejections.named_deleted } else { None },
-            inspected: context.selection.inspected.entries(node.id).collect(),
+            inspected: context.inspected.entries(node.id).collect(),
             captions,
             narrated_command: notes::narrated_command(context, node)
                 .or_else(|| notes::discarded_command(context, node)),
@@ -155,5 +151,29 @@ impl Lane {
             side: row.side,
             starts_side: row.starts_side,
         }
+    }
+}
+
+/// The line of one or more nodes that a picture is not about.
+pub(crate) struct Thin {
+    /// For example `n2` or `n2–n6`.
+    pub name: String,
+    /// The role, followed by the status and an outdated term, in ever shorter versions.
+    pub wordings: Vec<String>,
+    /// The leader's `Match` for these nodes, if another lane has a strip to compare it with or
+    /// the headline can be about them. After a rejection it is their `Next`.
+    pub matched: Option<String>,
+    /// Whether this step has changed that `Match`.
+    pub is_match_lit: bool,
+    /// Whether a click gives the node a full lane.
+    pub opens: bool,
+    /// The neighbours that share the line.
+    pub others: Vec<Lane>,
+}
+
+impl Thin {
+    /// Returns the tooltip, which says that a click opens the line.
+    pub(crate) fn title(&self, locale: i18n::Locale) -> String {
+        locale.format(keys::PICTURE_THIN_OPEN, args![nodes = self.name])
     }
 }

@@ -1,9 +1,9 @@
 //! What the legend explains.
-use super::context::DiagramContext;
+use super::context::Context;
 use super::meaning::Meaning;
 use super::message_look::{MarkerKind, MessageStyle};
 use super::style::RoleStyle;
-use super::subject::Layer;
+use crate::request::look::Layer;
 use i18n::{Key, args, keys};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -106,7 +106,7 @@ const TOPICS: &[(Topic, Key)] = &[
 ];
 
 /// Returns the topics that the diagram can show in this run and view, with their explanations.
-pub(crate) fn topics(context: &DiagramContext) -> Vec<(Topic, String)> {
+pub(crate) fn topics(context: &Context) -> Vec<(Topic, String)> {
     let explained = |&(topic, key): &(Topic, Key)| {
         let key = match (topic, context.is_etcd_view()) {
             (Topic::Unstable, false) => keys::PICTURE_LEGEND_IN_MEMORY,
@@ -125,24 +125,24 @@ pub(crate) fn topics(context: &DiagramContext) -> Vec<(Topic, String)> {
             Topic::Next => Some(Meaning::Next),
             _ => None,
         };
-        let name = meaning.map_or("", |it| it.name(context.depth));
+        let name = meaning.map_or("", |it| it.name(context.look.depth));
         (topic, context.fill(key, args![name]))
     };
     TOPICS.iter().filter(|(topic, _)| is_used(context, *topic)).map(explained).collect()
 }
 
-fn is_used(context: &DiagramContext, topic: Topic) -> bool {
-    let (run, shows) = (context.run.kind, |layer| context.lesson.disclosure.shows(layer));
+fn is_used(context: &Context, topic: Topic) -> bool {
+    let (run, shows) = (context.run.kind, |layer| context.shows(layer));
     match topic {
         Topic::Storage | Topic::Stale | Topic::Shadow | Topic::Inflight => context.is_etcd_view(),
         Topic::Committed => shows(Layer::Committed),
-        Topic::Unknown => shows(Layer::Committed) && context.lesson.is_open,
+        Topic::Unknown => shows(Layer::Committed) && context.details.has_unknown_commits,
         Topic::Applied => shows(Layer::Applied),
         Topic::Unreported => shows(Layer::Applied) && context.is_etcd_view(),
         Topic::Match | Topic::Next => shows(Layer::Progress),
         Topic::Counted => shows(Layer::Voters),
-        Topic::Thin => context.lesson.is_open || super::chosen::are_exclusive(context),
-        Topic::Example => context.lesson.is_open,
+        Topic::Thin => context.details.has_full_legend || context.rules.is_focused,
+        Topic::Example => context.details.has_full_legend,
         Topic::Machine => shows(Layer::StateMachine) && run.has_state_machines,
         Topic::Client | Topic::Request | Topic::StaleRead => {
             run.has_state_machines && !run.is_trace

@@ -1,7 +1,7 @@
 //! What each named value of a lane means. The tooltips, the legend, the Why panel and the first
 //! demonstration all use these definitions.
-use super::progress::caret_names;
-use super::values::index_names;
+use super::labels::caret_names;
+use super::labels::index_names;
 use causes::why::Variable;
 use cluster::view::NodeView;
 use i18n::{Locale, args, keys};

@@ -1,18 +1,19 @@
 //! The label of the narrated message: its type, its route, its fields and its outcome.
-use super::backoff::hint_wording;
-use super::context::DiagramContext;
+use super::context::Context;
 use super::entries::{NO_OP, change_label};
-use super::inspected::Target;
+use super::labels::caret_names;
 use super::labels::{self, range};
 use super::message_look::MessageStyle;
-use super::progress::caret_names;
-use super::subject::Layer;
-use super::transit::{MessageState, Transit};
+use crate::content::context::run::progress_of;
+use crate::content::context::traffic::MessageState;
+use crate::content::context::traffic::Transit;
+use crate::request::inspected::Target;
+use crate::request::look::Layer;
 use causes::evidence::Effect;
 use cluster::event::{Event, LossReason, NetworkEvent};
 use cluster::view::{MessageView, NodeView};
 use i18n::{Depth, Locale, args, keys};
-use raft_core::{EntryId, MessageType, NodeId, ProgressState, StateType};
+use raft_core::{EntryId, MessageType, NodeId, ProbeStrategy, ProgressState, StateType};
 
 /// A label does not quote a command that is longer than this.
 const MAX_QUOTED_CHARS: usize = 11;
@@ -28,7 +29,7 @@ pub(crate) struct MessageLabel {
 }
 
 impl MessageLabel {
-    pub(super) fn new(context: &DiagramContext, transits: &[Transit]) -> Option<Self> {
+    pub(super) fn new(context: &Context, transits: &[Transit]) -> Option<Self> {
         let transit = transits.iter().find(|it| it.is_narrated)?;
         let message = transit.message;
         let copies = broadcast(context, transit, transits);
@@ -58,14 +59,14 @@ impl MessageLabel {
 }
 
 /// Returns whether the card's text names a field that occurs in `fields`, such as `Index 3`.
-fn is_named(context: &DiagramContext, fields: &str) -> bool {
+fn is_named(context: &Context, fields: &str) -> bool {
     fields.split(' ').any(|word| context.subject.message_fields.contains(&word))
 }
 
 /// Returns ever shorter texts for a label. They drop the fields from the end, then the route, and
 /// then the outcome. Fields that the card names are kept even after the message's name is dropped.
 fn wordings(
-    context: &DiagramContext,
+    context: &Context,
     [name, route, outcome]: [&str; 3],
     mut fields: Vec<String>,
 ) -> Vec<String> {
@@ -88,21 +89,21 @@ fn wordings(
 
 /// Returns the name of a message's type. etcd acknowledges a snapshot with a `MsgAppResp`, which
 /// the Paper view calls a response to InstallSnapshot.
-fn name(context: &DiagramContext, message: &MessageView) -> String {
-    let name_of = |kind| labels::message_name(context.locale, context.depth, kind);
+fn name(context: &Context, message: &MessageView) -> String {
+    let name_of = |kind| labels::message_name(context.locale, context.look.depth, kind);
     if !context.is_etcd_view() && acknowledges_snapshot(context, message) {
         return context.fill(keys::MESSAGES_RESPONSE, args![name = name_of(MessageType::MsgSnap)]);
     }
     name_of(message.kind)
 }
 
-fn acknowledges_snapshot(context: &DiagramContext, message: &MessageView) -> bool {
+fn acknowledges_snapshot(context: &Context, message: &MessageView) -> bool {
     let snapshot = context.run.node(message.from).map(|sender| sender.log.snapshot.0);
     context.run.traffic.after_snapshots.contains(&message.id) && snapshot == Some(message.index)
 }
 
 /// Returns the IDs of a message and its copies, if the same message travels to every other node.
-fn broadcast(context: &DiagramContext, transit: &Transit, all: &[Transit]) -> Option<Vec<u64>> {
+fn broadcast(context: &Context, transit: &Transit, all: &[Transit]) -> Option<Vec<u64>> {
     let content = |it: &Transit| {
         let MessageView { kind, from, term, index, log_term, commit, entries, sent_ms, .. } =
             *it.message;
@@ -120,7 +121,7 @@ fn broadcast(context: &DiagramContext, transit: &Transit, all: &[Transit]) -> Op
 }
 
 /// Returns the fields that explain a message, most important first.
-fn fields(context: &DiagramContext, message: &MessageView) -> Vec<String> {
+fn fields(context: &Context, message: &MessageView) -> Vec<String> {
     match message.kind {
         MessageType::MsgApp => append(context, message),
         MessageType::MsgAppResp => append_response(context, message),
@@ -131,7 +132,7 @@ fn fields(context: &DiagramContext, message: &MessageView) -> Vec<String> {
         }
         MessageType::MsgProp => Vec::from_iter(only_value(context.locale, message)),
         MessageType::MsgSnap => Vec::from_iter(snapshot(context, message)),
-        MessageType::MsgHeartbeat if context.lesson.disclosure.shows(Layer::Committed) => {
+        MessageType::MsgHeartbeat if context.shows(Layer::Committed) => {
             vec![commit(context, message)]
         }
         MessageType::MsgReadIndexResp => vec![format!("Index {}", message.index)],
@@ -141,7 +142,7 @@ fn fields(context: &DiagramContext, message: &MessageView) -> Vec<String> {
 
 /// Describes the message's link if its delay differs from the cluster's. The text belongs beside
 /// the route, because among the fields it would seem to explain their values.
-fn link(context: &DiagramContext, message: &MessageView) -> Option<String> {
+fn link(context: &Context, message: &MessageView) -> Option<String> {
     let ms = context.run.traffic.own_delay_ms(message.from, message.to)?;
     // Say nothing if the message was sent before the link's delay changed, which shows in a travel
     // time that is closer to the usual delay.
@@ -155,7 +156,7 @@ fn link(context: &DiagramContext, message: &MessageView) -> Option<String> {
     Some(context.fill(key, args![ms]))
 }
 
-fn append(context: &DiagramContext, message: &MessageView) -> Vec<String> {
+fn append(context: &Context, message: &MessageView) -> Vec<String> {
     let carried = match (message.entries, only_value(context.locale, message)) {
         (Some((first, last)), Some(value)) => {
             format!("{} ({value})", labels::entries(context.locale, first, last))
@@ -181,14 +182,14 @@ fn append(context: &DiagramContext, message: &MessageView) -> Vec<String> {
     };
     let is_news = context.run.node(message.to).is_some_and(|it| it.log.committed < message.commit);
     let names_commit =
-        context.is_etcd_view() || context.lesson.named.has(message.to, Target::Committed);
+        context.is_etcd_view() || context.highlights.named.has(message.to, Target::Committed);
     if message.entries.is_some() && names_commit && is_news {
         fields.push(commit(context, message));
     }
     fields
 }
 
-fn append_response(context: &DiagramContext, message: &MessageView) -> Vec<String> {
+fn append_response(context: &Context, message: &MessageView) -> Vec<String> {
     if only_carries_term(&context.run.nodes, message) {
         return vec![context.fill(keys::PICTURE_FLIGHT_TERM_ONLY, args![term = message.term])];
     }
@@ -206,7 +207,7 @@ fn append_response(context: &DiagramContext, message: &MessageView) -> Vec<Strin
     fields
 }
 
-fn vote_request(context: &DiagramContext, message: &MessageView) -> Vec<String> {
+fn vote_request(context: &Context, message: &MessageView) -> Vec<String> {
     let mut fields = vec![format!("{} {}", by_view(context, "Term", "term"), message.term)];
     if context.is_etcd_view() {
         fields.push(format!("Index {}, LogTerm {}", message.index, message.log_term));
@@ -217,7 +218,7 @@ fn vote_request(context: &DiagramContext, message: &MessageView) -> Vec<String> 
     fields
 }
 
-fn snapshot(context: &DiagramContext, message: &MessageView) -> Option<String> {
+fn snapshot(context: &Context, message: &MessageView) -> Option<String> {
     let id = message.text.message().snapshot.as_ref()?.id();
     Some(if context.is_etcd_view() {
         format!("Index {}, Term {}", id.index, id.term)
@@ -226,13 +227,13 @@ fn snapshot(context: &DiagramContext, message: &MessageView) -> Option<String> {
     })
 }
 
-fn commit(context: &DiagramContext, message: &MessageView) -> String {
+fn commit(context: &Context, message: &MessageView) -> String {
     format!("{} {}", by_view(context, "Commit", "leaderCommit"), message.commit)
 }
 
 /// Returns the effect of a delivered message, unless a question is open.
-pub(super) fn effect(context: &DiagramContext, transit: &Transit) -> Option<Effect> {
-    if transit.state != MessageState::Delivered || !context.lesson.disclosure.verdicts {
+pub(super) fn effect(context: &Context, transit: &Transit) -> Option<Effect> {
+    if transit.state != MessageState::Delivered || !context.disclosure.verdicts {
         return None;
     }
     let mut deliveries = context.run.evidence.message.iter().chain(&context.run.deliveries);
@@ -241,7 +242,7 @@ pub(super) fn effect(context: &DiagramContext, transit: &Transit) -> Option<Effe
 
 /// Says that a message is held or lost, or what effect it had. A new `Match` or `Next` is left out,
 /// because the strip already shows it and it would displace the fields that explain it.
-fn outcome(context: &DiagramContext, transit: &Transit, effect: Option<Effect>) -> Option<String> {
+fn outcome(context: &Context, transit: &Transit, effect: Option<Effect>) -> Option<String> {
     if let Some(disturbance) = disturbance(context, transit.message) {
         return Some(disturbance);
     }
@@ -253,14 +254,14 @@ fn outcome(context: &DiagramContext, transit: &Transit, effect: Option<Effect>) 
         (MessageState::Delivered, None) if context.narrated.is_step => keys::PICTURE_FLIGHT_ARRIVED,
         (_, None | Some(Effect::BackedOff(_) | Effect::MatchRaised(_))) => return None,
         (_, Some(effect)) => {
-            return Some(effect_text(context.locale, context.depth, transit.message, effect));
+            return Some(effect_text(context.locale, context.look.depth, transit.message, effect));
         }
     };
     Some(context.fill(key, args![node]))
 }
 
 /// Says that this step has delayed, duplicated or queued a message, which its marker does not show.
-fn disturbance(context: &DiagramContext, own: &MessageView) -> Option<String> {
+fn disturbance(context: &Context, own: &MessageView) -> Option<String> {
     context.run.events.iter().find_map(|event| match event {
         Event::Network(NetworkEvent::Delayed { message, ms }) if message.id == own.id => {
             Some(context.fill(keys::PICTURE_FLIGHT_DELAYED, args![ms]))
@@ -317,14 +318,14 @@ pub(super) fn effect_text(
     }
 }
 
-fn by_view(context: &DiagramContext, etcd: &'static str, paper: &'static str) -> &'static str {
+fn by_view(context: &Context, etcd: &'static str, paper: &'static str) -> &'static str {
     if context.is_etcd_view() { etcd } else { paper }
 }
 
 /// Returns whether an append comes from a leader that is probing its receiver.
-fn is_probe(context: &DiagramContext, message: &MessageView) -> bool {
+fn is_probe(context: &Context, message: &MessageView) -> bool {
     let leader = context.run.nodes.iter().find(|node| node.id == message.from);
-    let progress = leader.and_then(|leader| DiagramContext::progress_of(leader, message.to));
+    let progress = leader.and_then(|leader| progress_of(leader, message.to));
     progress.is_some_and(|progress| progress.state == ProgressState::Probe)
 }
 
@@ -348,4 +349,21 @@ pub(super) fn only_value(locale: Locale, message: &MessageView) -> Option<String
         _ => entry.text.to_string(),
     };
     (value.chars().count() <= MAX_QUOTED_CHARS && !value.contains('\n')).then_some(value)
+}
+
+/// Returns the text for a rejection's hint, or `None` if the probe strategy ignores hints.
+pub(super) fn hint_wording(
+    context: &Context,
+    strategy: ProbeStrategy,
+    EntryId { index, term }: EntryId,
+) -> Option<String> {
+    Some(match strategy {
+        ProbeStrategy::Decrement => return None,
+        ProbeStrategy::LastIndex if context.is_etcd_view() => format!("RejectHint {index}"),
+        _ if context.is_etcd_view() => format!("RejectHint {index}, LogTerm {term}"),
+        ProbeStrategy::TermHint if term > 0 => {
+            context.fill(keys::PICTURE_HOPS_TERM_HINT, args![index, term])
+        }
+        _ => context.fill(keys::PICTURE_HOPS_LAST_INDEX, args![index]),
+    })
 }

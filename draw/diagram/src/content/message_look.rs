@@ -1,9 +1,10 @@
 //! How a message looks: the shape of its marker, and its colour.
-use super::context::DiagramContext;
+use super::context::Context;
 use super::labels::message_label;
 use super::palette::Palette;
 use super::style::Hue;
-use super::transit::{MessageState, Transit};
+use crate::content::context::traffic::MessageState;
+use crate::content::context::traffic::Transit;
 use cluster::event::LossReason;
 use cluster::view::MessageView;
 use i18n::{Key, keys};
@@ -20,7 +21,7 @@ pub struct MessageLook {
 }
 
 impl MessageLook {
-    pub(crate) fn new(context: &DiagramContext, transit: &Transit, palette: &Palette) -> Self {
+    pub(crate) fn new(context: &Context, transit: &Transit, palette: &Palette) -> Self {
         let Transit { message, state, .. } = *transit;
         let style = MessageStyle::of(message, state);
         MessageLook {
@@ -34,8 +35,8 @@ impl MessageLook {
 }
 
 /// Returns the tooltip of a message.
-pub(super) fn title(context: &DiagramContext, transit: &Transit) -> String {
-    let label = message_label(context.locale, context.depth, transit.message);
+pub(super) fn title(context: &Context, transit: &Transit) -> String {
+    let label = message_label(context.locale, context.look.depth, transit.message);
     let rejected = transit.message.reject.then_some(keys::PICTURE_FLIGHT_REJECTED);
     match state_key(transit.state).or(rejected) {
         Some(key) => format!("{label}: {}", context.locale.get(key)),

@@ -1,19 +1,20 @@
 //! Finds the [`Demand`] of a picture.
+use super::boundaries::Boundaries;
 use super::caption::Anchor;
-use super::chosen;
-use super::context::{Audience, DiagramContext, OwnStep};
+use super::context::Context;
 use super::demand::{CellDemand, Demand, Digits, LaneDemand, LogDemand, RepairDemand, SideDemand};
 use super::entries::indexes_of_commands;
-use super::fold_boundaries::{Boundaries, first_difference};
+use super::fold_boundaries::{self, first_difference};
 use super::index_set::{IndexSet, Span};
 use super::lane::Lane;
 use super::picture::Picture;
 use super::places::{self, Places};
-use super::policy::Policy;
-use super::progress::{MAX_SHOWN_WINDOW, shown_leader};
+use super::progress::MAX_SHOWN_WINDOW;
 use super::side::Panel;
-use super::subject::Layer;
 use super::thin::Bystanders;
+use crate::request::Audience;
+use crate::request::Request;
+use crate::request::look::Layer;
 use cluster::view::{EntryView, NodeView};
 use font::Font;
 use raft_core::Index;
@@ -34,16 +35,16 @@ const MEASURED_ENTRIES: Index = 8;
 const MAX_EMPTIED_COLUMNS: Index = 2;
 
 impl Demand {
-    /// Returns what the picture of `context` needs room for.
-    pub fn of_context(context: &DiagramContext) -> Self {
-        Demand::with_alternative(&Picture::new(context, Bystanders::Thin))
+    /// Returns what the lanes of a request need room for.
+    pub fn of(request: &Request) -> Self {
+        Demand::with_alternative(&Picture::new(&Context::new(request), Bystanders::Thin))
     }
 
     /// Returns the demand of a picture. If the picture has thin lines that no focus has asked
     /// for, `with_full_lanes` is set too.
     pub(crate) fn with_alternative(picture: &Picture) -> Self {
         let mut demand = Demand::of_picture(picture);
-        if !demand.is_focused && demand.lanes.iter().any(|lane| lane.is_thin) {
+        if !demand.rules.is_focused && demand.lanes.iter().any(|lane| lane.is_thin) {
             let full = Picture::new(picture.context, Bystanders::Full);
             demand.with_full_lanes = Some(Rc::new(Demand::of_picture(&full)));
         }
@@ -56,17 +57,14 @@ impl Demand {
         let repair = context.repair_scope().map(|scope| RepairDemand::new(picture, scope));
         let last_column = log.last_column.max(repair.as_ref().map_or(0, |it| it.log.last_column));
         let bars = [Layer::Committed, Layer::Applied];
-        let lowest_bar = bars.iter().rposition(|layer| context.lesson.disclosure.shows(*layer));
-        let is_storage = context.is_storage_diagram();
+        let lowest_bar = bars.iter().rposition(|layer| context.shows(*layer));
         let own = Demand {
-            policy: context.policy(),
+            rules: context.rules,
             is_etcd: context.is_etcd_view(),
             has_etcd_values: super::values::has_etcd_values(context),
-            fills_height: !context.policy().is_card()
+            fills_height: !context.rules.is_tight
                 || context.audience == Audience::Room
-                || is_storage,
-            is_focused: chosen::are_exclusive(context),
-            is_storage,
+                || context.rules.is_storage,
             lanes: (0..picture.lanes.len()).map(|row| lane(picture, row)).collect(),
             bars: lowest_bar.map_or(0, |at| at + 1),
             digits: digits(context, last_column),
@@ -78,50 +76,49 @@ impl Demand {
             history_rows: picture.history.as_ref().map(|it| it.requests.len()),
             cells: CellDemand {
                 // The history is the subject of its card, and needs the height.
-                are_low: picture.is_card() && picture.history.is_some(),
-                prefer_commands: wants_all_commands(context),
+                are_low: picture.is_tight() && picture.history.is_some(),
+                prefer_commands: context.room.prefers_commands,
             },
-            keeps_side: context.lesson.own_step == Some(OwnStep::Left),
+            keeps_side: context.room.keeps_side,
             with_full_lanes: None,
         };
-        match &context.lesson.destination {
-            Some(card) if own.is_focused != card.is_focused => own,
-            Some(card) if picture.bystanders == Bystanders::Full => own.on_the_way_to(card.full()),
-            Some(card) => own.on_the_way_to(card),
+        match &context.room.reserved {
+            Some(other) if own.rules.is_focused != other.rules.is_focused => own,
+            Some(other) if picture.bystanders == Bystanders::Full => own.in_room_of(other.full()),
+            Some(other) => own.in_room_of(other),
             None => own,
         }
     }
 
-    /// Adopts the rows and the columns of the card that the run is playing towards, so that nothing
-    /// moves during playback.
-    fn on_the_way_to(mut self, card: &Demand) -> Self {
+    /// Adopts the rows and the columns of another picture, so that nothing moves between the two.
+    fn in_room_of(mut self, other: &Demand) -> Self {
         for lane in &mut self.lanes {
-            let reserved = card.lanes.iter().find(|it| it.nodes == lane.nodes);
+            let reserved = other.lanes.iter().find(|it| it.nodes == lane.nodes);
             let LaneDemand { nodes, is_thin, wal_rows, .. } = *lane;
             let reserved = reserved.copied().unwrap_or_default();
             let wal_rows = if wal_rows > 0 { wal_rows.max(reserved.wal_rows) } else { 0 };
             *lane = LaneDemand { nodes, is_thin, wal_rows, ..reserved };
         }
         let log = LogDemand {
-            last_entry: card.log.last_entry.max(self.log.last_entry),
-            last_column: card.log.last_column.max(self.log.last_column),
+            last_entry: other.log.last_entry.max(self.log.last_entry),
+            last_column: other.log.last_column.max(self.log.last_column),
             boundaries: self.log.boundaries.clone(),
-            ..card.log.clone()
+            ..other.log.clone()
         };
-        let side = if self.has_gutter { card.side.clone() } else { SideDemand::default() };
-        let digits = if self.policy == Policy::Figure { card.digits } else { self.digits };
-        Demand { log, side, digits, has_client: card.has_client, ..self }
+        let side = if self.has_gutter { other.side.clone() } else { SideDemand::default() };
+        let digits = if self.rules.shares_columns { other.digits } else { self.digits };
+        Demand { log, side, digits, has_client: other.has_client, ..self }
     }
 }
 
 fn lane(picture: &Picture, row: usize) -> LaneDemand {
     let lane = &picture.lanes[row];
-    let is_free_play = !picture.context.policy().is_card();
+    let is_steady = !picture.context.rules.is_tight;
     let bare = LaneDemand {
         nodes: (lane.node, lane.members().last().map_or(lane.node, |it| it.node)),
         is_thin: lane.thin.is_some(),
         wal_rows: lane.places.as_ref().map_or(0, |places| places.rows.len() - places::WAL),
-        label_above: is_free_play || picture.label_border() == Some(row),
+        label_above: is_steady || picture.label_border() == Some(row),
         starts_side: lane.starts_side,
         call_changes: lane.call_changes.is_some(),
         variables: lane.variables.as_ref().map(|it| it.room).unwrap_or_default(),
@@ -130,7 +127,7 @@ fn lane(picture: &Picture, row: usize) -> LaneDemand {
     if bare.is_thin {
         return bare;
     }
-    if is_free_play || bare.wal_rows > 0 && chosen::are_exclusive(picture.context) {
+    if is_steady || bare.wal_rows > 0 && picture.context.rules.is_focused {
         let deleted = lane.places.is_none();
         return LaneDemand { progress: true, track: true, deleted, foot: true, ..bare };
     }
@@ -164,7 +161,7 @@ pub(super) fn widest_command(entries: &[EntryView]) -> i32 {
     entries.iter().map(command_width).filter(|it| *it <= MAX_COMMAND_WIDTH).max().unwrap_or(0)
 }
 
-fn newest_entries(context: &DiagramContext) -> Vec<EntryView> {
+fn newest_entries(context: &Context) -> Vec<EntryView> {
     let newest = context.run.nodes.iter().flat_map(|node| {
         let first = node.log.last.saturating_sub(MEASURED_ENTRIES) + 1;
         context.run.entries.in_range(node.id, first..=node.log.last)
@@ -172,21 +169,14 @@ fn newest_entries(context: &DiagramContext) -> Vec<EntryView> {
     newest.collect()
 }
 
-/// No author has said which commands a figure or a lecturer's own slide is about, so it shows as
-/// many as it can.
-fn wants_all_commands(context: &DiagramContext) -> bool {
-    context.lesson.is_figure || context.lesson.own_step == Some(OwnStep::Shown)
-}
-
-fn digits(context: &DiagramContext, last_column: Index) -> Digits {
+fn digits(context: &Context, last_column: Index) -> Digits {
     let count = |number: u64| number.to_string().len();
     let terms = context.run.nodes.iter().map(|node| node.term.max(node.log.last_term));
     let windows =
         context.run.nodes.iter().flat_map(|node| &node.progress).map(|it| it.inflights.limit);
     let window = windows.fold(context.run.kind.window, u64::max);
     let logs = context.run.nodes.iter().map(|node| node.log);
-    let index_digits =
-        if context.policy() == Policy::SteadyWrites { LOAD_DIGITS } else { MIN_DIGITS };
+    let index_digits = if context.rules.passes_entries { LOAD_DIGITS } else { MIN_DIGITS };
     Digits {
         index: count(last_column).max(index_digits),
         first_index: count(logs.clone().map(|log| log.first).max().unwrap_or(0)),
@@ -199,10 +189,10 @@ fn digits(context: &DiagramContext, last_column: Index) -> Digits {
 
 /// Returns whether to reserve a column for a side panel that a later step might show. Free play
 /// does, except on a slide that hides both the counts and the state machines.
-fn reserves_side(context: &DiagramContext) -> bool {
-    let shows = |layer| context.lesson.disclosure.shows(layer);
+fn reserves_side(context: &Context) -> bool {
+    let shows = |layer| context.shows(layer);
     let can_fill = shows(Layer::Voters) || shows(Layer::StateMachine);
-    !context.policy().is_card() && (can_fill || !context.run.evidence.is_summary)
+    !context.rules.is_tight && (can_fill || !context.run.evidence.is_summary)
 }
 
 fn side(picture: &Picture) -> SideDemand {
@@ -235,13 +225,13 @@ fn log(picture: &Picture) -> LogDemand {
     let lanes = &picture.lanes;
     let longest = context.run.nodes.iter().map(|node| node.log.last).max().unwrap_or(0);
     let mut marked = Vec::from_iter(lanes.iter().flat_map(marked_spans));
-    if !picture.is_card() {
+    if !picture.is_tight() {
         marked.extend(recent_spans(picture));
     }
     let stored = lanes.iter().filter_map(|lane| lane.values.shelf);
     let ends = marked.iter().copied().chain(stored).map(|(_, last)| last);
-    let mut last_entry = ends.fold(longest.max(context.lesson.min_last_index), Index::max);
-    if context.policy() == Policy::FreePlay {
+    let mut last_entry = ends.fold(longest.max(context.room.min_last_index), Index::max);
+    if context.rules.keeps_emptied_columns {
         let last_emptied = context.run.recent.longest.min(longest + MAX_EMPTIED_COLUMNS);
         last_entry = last_entry.max(last_emptied);
     }
@@ -250,30 +240,30 @@ fn log(picture: &Picture) -> LogDemand {
     let mut essential = IndexSet::default();
     essential.add_all(marked.iter().flat_map(|(first, last)| [*first, *last]));
     essential.add_all([longest]);
-    if context.policy().is_card() {
+    if context.rules.is_tight {
         essential.add_all(context.run.evidence.indexes());
         essential.add_all(context.subject.indexes.iter().chain(&commands).copied());
     }
-    essential.add_all(context.lesson.highlights.columns.iter().map(|(index, _)| *index));
-    essential.add_all(context.lesson.highlights.focus.map(|(_, index)| index));
+    essential.add_all(context.highlights.columns.iter().map(|(index, _)| *index));
+    essential.add_all(context.highlights.focus.map(|(_, index)| index));
 
     let mut unsettled = essential.clone();
-    if context.policy() != Policy::SteadyWrites {
+    if !context.rules.passes_entries {
         for span in
             marked.into_iter().chain(conflicts(context)).chain(open_spans(picture, last_entry))
         {
             unsettled.add_span(span);
         }
     }
-    let has_spare_column = !context.policy().is_card() || picture.has_index_question();
+    let has_spare_column = !context.rules.is_tight || picture.has_index_question();
     let carets = lanes.iter().flat_map(|lane| &lane.progress).map(|it| it.next);
     let moves = lanes.iter().flat_map(|lane| &lane.backoff).flat_map(|it| &it.moves);
     let carets = carets.chain(moves.map(|(before, _)| *before));
-    let answers = context.lesson.highlights.columns.iter().map(|(index, _)| *index);
+    let answers = context.highlights.columns.iter().map(|(index, _)| *index);
     let near_answers = answers.filter(|index| *index <= last_entry + 1);
-    let boundaries = Boundaries::new(picture);
+    let boundaries = fold_boundaries::of_picture(picture);
     LogDemand {
-        reserved: if picture.is_card() { boundaries.clone() } else { Boundaries::default() },
+        reserved: if picture.is_tight() { boundaries.clone() } else { Boundaries::default() },
         boundaries,
         last_entry,
         last_column: (carets.chain(near_answers))
@@ -282,10 +272,10 @@ fn log(picture: &Picture) -> LogDemand {
         unsettled,
         essential,
         widest_command: widest_command(&newest_entries(context)),
-        hides_commands: picture.is_card() && !context.lesson.disclosure.shows(Layer::Commands),
+        hides_commands: picture.is_tight() && !context.shows(Layer::Commands),
         keeps_commands: !commands.is_empty()
             || !context.subject.entries.is_empty()
-            || wants_all_commands(context),
+            || context.room.prefers_commands,
     }
 }
 
@@ -338,10 +328,10 @@ fn open_spans(picture: &Picture, last_entry: Index) -> Vec<Span> {
     // In free play, ignore the probes of a stale leader. The strips switch from one stale leader to
     // the next as each steps down, so their probes would make the cells shrink and grow.
     let term = context.run.nodes.iter().map(|node| node.term).max();
-    let is_current = shown_leader(context).map(|leader| leader.term) == term;
-    let mut spans = if is_current || picture.is_card() { probed.collect() } else { Vec::new() };
+    let is_current = context.shown_leader().map(|leader| leader.term) == term;
+    let mut spans = if is_current || picture.is_tight() { probed.collect() } else { Vec::new() };
     let committed = context.run.nodes.iter().map(|node| node.log.committed).max().unwrap_or(0);
-    if picture.is_card() {
+    if picture.is_tight() {
         spans.push((committed + 1, last_entry));
         spans.extend(context.run.nodes.iter().map(|it| (it.log.unstable_offset, it.log.last)));
         spans.extend(progress.map(|it| (it.matched, it.matched)));
@@ -352,7 +342,7 @@ fn open_spans(picture: &Picture, last_entry: Index) -> Vec<Span> {
 }
 
 /// Returns the indexes at which each log differs from the most up-to-date one.
-fn conflicts(context: &DiagramContext) -> Vec<Span> {
+fn conflicts(context: &Context) -> Vec<Span> {
     let Some(best) = context.run.nodes.iter().max_by_key(|it| (it.log.last_term, it.log.last))
     else {
         return Vec::new();

@@ -6,11 +6,12 @@ pub(crate) mod head;
 pub(crate) mod movement;
 pub(crate) mod node;
 
-use super::context::{DiagramContext, NetworkContext, NetworkShare};
+use super::context::Context;
 use super::counts::{self, CountColumn};
 use super::palette::Palette;
 use super::partition::{is_shaded, node_order, partition_sides};
-use super::side::Panel;
+use crate::request::network::NetworkChoices;
+use crate::request::network::NetworkShare;
 use ballots::{Ballot, ballots};
 use causes::evidence::Kind;
 use faults::{Direction, Faults};
@@ -38,12 +39,12 @@ pub(crate) struct Network {
     pub description: String,
     /// The name of the ring around a node, if the drawing has the whole pane.
     pub timer_label: Option<String>,
-    pub editing: NetworkContext,
+    pub editing: NetworkChoices,
     pub display_ms: f64,
 }
 
 impl Network {
-    pub(crate) fn new(context: &DiagramContext) -> Self {
+    pub(crate) fn new(context: &Context) -> Self {
         let palette = Palette::new(context);
         let node = |at: &usize| Node::new(context, &context.run.nodes[*at], &palette);
         let mut movement = Movement::of_context(context, &palette);
@@ -115,16 +116,12 @@ impl Network {
     }
 }
 
-fn count(context: &DiagramContext) -> Option<CountColumn> {
-    let panel = match context.network.share {
-        NetworkShare::MessagesAndCount => counts::panels(context).into_iter().next()?,
-        _ if context.leaves_elections_to_network() => {
-            counts::panels(context).into_iter().find(Panel::counts_votes)?
-        }
+fn count(context: &Context) -> Option<CountColumn> {
+    let panels = || counts::panels(context).into_iter();
+    let columns = match context.network.share {
+        NetworkShare::MessagesAndCount => panels().next()?,
+        _ if context.leaves_elections_to_network() => panels().find(|it| counts::are_votes(it))?,
         _ => return None,
     };
-    match panel {
-        Panel::Counts(columns) => columns.into_iter().next(),
-        Panel::Timers(_) | Panel::Machines(_) => None,
-    }
+    columns.into_iter().next()
 }

@@ -1,6 +1,6 @@
 //! The notes that point at an entry: its command, and whether it is on disk.
 use super::caption::{Anchor, Caption};
-use super::context::{DiagramContext, Mode};
+use super::context::Context;
 use super::deleted;
 use super::entries;
 use cluster::event::{Event, LogEvent, NodeEvent};
@@ -10,22 +10,22 @@ use narration::events::change_text;
 use raft_core::{Index, StateType};
 
 /// Returns the notes that say what is on disk.
-pub(super) fn on_durability(context: &DiagramContext, node: &NodeView) -> Vec<Caption> {
-    let index = context.lesson.highlights.focus_in(node.id).or(synced_in_step(context, node));
+pub(super) fn on_durability(context: &Context, node: &NodeView) -> Vec<Caption> {
+    let index = context.highlights.focus_in(node.id).or(synced_in_step(context, node));
     let entry = index.and_then(|index| durability(context, node, index));
     entry.into_iter().chain(on_election(context, node)).collect()
 }
 
-pub(super) fn on_election(context: &DiagramContext, node: &NodeView) -> Vec<Caption> {
+pub(super) fn on_election(context: &Context, node: &NodeView) -> Vec<Caption> {
     vote(context, node).into_iter().chain(voters(context, node)).collect()
 }
 
 /// Returns the notes that quote commands or mark the end of a snapshot, most important first.
-pub(super) fn on_contents(context: &DiagramContext, node: &NodeView) -> Vec<Caption> {
+pub(super) fn on_contents(context: &Context, node: &NodeView) -> Vec<Caption> {
     let mut notes = Vec::new();
-    let mut quoted = Vec::from_iter(context.lesson.highlights.focus_in(node.id));
+    let mut quoted = Vec::from_iter(context.highlights.focus_in(node.id));
     quoted.extend(entries::named_commands(context, node));
-    if context.lesson.mode == Mode::Card {
+    if context.details.is_about_subject {
         let is_change =
             |index: &Index| context.run.entry(node.id, *index).is_some_and(|it| it.conf_change);
         let pending = latest_proposal(context, node).filter(|index| *index > node.log.committed);
@@ -45,7 +45,7 @@ pub(super) fn on_contents(context: &DiagramContext, node: &NodeView) -> Vec<Capt
 
 /// Quotes the command of the entry that the headline names. Only one lane gets this caption: its
 /// known holder, or else the first of the headline's nodes or of the leaders that has the entry.
-pub(super) fn narrated_command(context: &DiagramContext, node: &NodeView) -> Option<Caption> {
+pub(super) fn narrated_command(context: &Context, node: &NodeView) -> Option<Caption> {
     let index = context.narrated.entry?;
     let leaders = context.run.leaders().into_iter().map(|leader| leader.id);
     let mut nodes =
@@ -62,7 +62,7 @@ pub(super) fn narrated_command(context: &DiagramContext, node: &NodeView) -> Opt
 }
 
 /// Quotes the one entry that the headline's node has just discarded.
-pub(super) fn discarded_command(context: &DiagramContext, node: &NodeView) -> Option<Caption> {
+pub(super) fn discarded_command(context: &Context, node: &NodeView) -> Option<Caption> {
     if !context.narrated.is_leading || context.narrated.nodes.first() != Some(&node.id) {
         return None;
     }
@@ -79,7 +79,7 @@ pub(super) fn discarded_command(context: &DiagramContext, node: &NodeView) -> Op
 
 /// Returns the entry that this step has appended, committed or applied on `node`, or to which it
 /// has raised the leader's `Match` for `node`.
-fn entry_of_step(context: &DiagramContext, node: &NodeView) -> Option<Index> {
+fn entry_of_step(context: &Context, node: &NodeView) -> Option<Index> {
     context.run.log_events().find_map(|event| match *event {
         LogEvent::Appended { node: id, last: index, .. }
         | LogEvent::Committed { node: id, to: index, .. }
@@ -98,7 +98,7 @@ fn entry_of_step(context: &DiagramContext, node: &NodeView) -> Option<Index> {
 }
 
 /// Returns a leader's last entry, unless that is the no-op of its term.
-fn latest_proposal(context: &DiagramContext, node: &NodeView) -> Option<Index> {
+fn latest_proposal(context: &Context, node: &NodeView) -> Option<Index> {
     if !node.up || node.role != StateType::Leader {
         return None;
     }
@@ -107,7 +107,7 @@ fn latest_proposal(context: &DiagramContext, node: &NodeView) -> Option<Index> {
 }
 
 /// Returns the last entry that this step has fsynced, if the etcd view still shows it as unstable.
-fn synced_in_step(context: &DiagramContext, node: &NodeView) -> Option<Index> {
+fn synced_in_step(context: &Context, node: &NodeView) -> Option<Index> {
     let (_, last) = context.run.events.iter().find_map(|event| match event {
         Event::Node(NodeEvent::StageDone { node: id, stage: HostStage::WalSync, work })
             if *id == node.id =>
@@ -120,7 +120,7 @@ fn synced_in_step(context: &DiagramContext, node: &NodeView) -> Option<Index> {
 }
 
 /// Says whether an entry is only in memory, written or fsynced. An applied entry gets no note.
-fn durability(context: &DiagramContext, node: &NodeView, index: Index) -> Option<Caption> {
+fn durability(context: &Context, node: &NodeView, index: Index) -> Option<Caption> {
     let keys: &[_] = match context.run.entry(node.id, index)?.durability {
         _ if index <= node.log.machine => return None,
         Durability::Unstable => &[keys::PICTURE_DURABLE_MEMORY],
@@ -135,7 +135,7 @@ fn durability(context: &DiagramContext, node: &NodeView, index: Index) -> Option
 
 /// Quotes an entry's command, in case its cell is too small to show it. A joint membership change
 /// always gets a note, because no cell has room for its details.
-fn command(context: &DiagramContext, node: &NodeView, index: Index) -> Option<Caption> {
+fn command(context: &Context, node: &NodeView, index: Index) -> Option<Caption> {
     let entry = context.run.entry(node.id, index)?;
     let command = entries::command(context, node.id, &entry);
     Some(match entries::change(context, node.id, &entry) {
@@ -147,13 +147,13 @@ fn command(context: &DiagramContext, node: &NodeView, index: Index) -> Option<Ca
     })
 }
 
-fn note(context: &DiagramContext, anchor: Anchor, index: Index, wordings: Vec<String>) -> Caption {
+fn note(context: &Context, anchor: Anchor, index: Index, wordings: Vec<String>) -> Caption {
     let elsewhere = wordings.iter().map(|it| context.about_entry(index, it)).collect();
     Caption::at(anchor, wordings).or_elsewhere(elsewhere)
 }
 
 /// Says that a node's vote is not yet fsynced.
-fn vote(context: &DiagramContext, node: &NodeView) -> Option<Caption> {
+fn vote(context: &Context, node: &NodeView) -> Option<Caption> {
     let (term, vote, _) = node.host.synced_hard_state;
     if !node.up || node.vote == 0 || (term, vote) == (node.term, node.vote) {
         return None;
@@ -169,7 +169,7 @@ fn vote(context: &DiagramContext, node: &NodeView) -> Option<Caption> {
 }
 
 /// Names the voters that a node uses, while two leaders disagree about them.
-fn voters(context: &DiagramContext, node: &NodeView) -> Option<Caption> {
+fn voters(context: &Context, node: &NodeView) -> Option<Caption> {
     let leaders = context.run.leaders();
     let disagree = leaders.windows(2).any(|it| it[0].config.voters != it[1].config.voters);
     if !disagree || !node.up || !node.config.voters_outgoing.is_empty() {
@@ -181,7 +181,7 @@ fn voters(context: &DiagramContext, node: &NodeView) -> Option<Caption> {
 }
 
 /// Points at the end of a snapshot that covers more than the compacted entries.
-pub(super) fn snapshot(context: &DiagramContext, node: &NodeView) -> Option<Caption> {
+pub(super) fn snapshot(context: &Context, node: &NodeView) -> Option<Caption> {
     let snapshot = entries::snapshot_index(node);
     if snapshot == node.log.snapshot.0 {
         return None;

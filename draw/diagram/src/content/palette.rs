@@ -1,7 +1,8 @@
 //! The colours of the terms in one picture, in which no two terms share a hue.
-use super::context::{DiagramContext, EntrySource};
+use super::context::Context;
 use super::entries::term_runs;
 use super::style::{HUE_COUNT, Hue, hue};
+use crate::content::context::entry_source::EntrySource;
 use cluster::view::NodeView;
 use raft_core::Term;
 use timeline::lab::Lab;
@@ -17,7 +18,7 @@ const MAX_TERMS_PER_LOG: usize = 16;
 pub struct Palette(Vec<(Term, Hue)>);
 
 impl Palette {
-    pub fn new(context: &DiagramContext) -> Self {
+    pub fn new(context: &Context) -> Self {
         let run = &context.run;
         let removals = run.nodes.iter().filter_map(|node| run.struck(node.id));
         let removed = removals.flat_map(|it| &it.removal.entries).map(|entry| entry.term);

@@ -1,40 +1,19 @@
-//! The sides of a partition: nodes that can reach each other, directly or through others, are on
-//! the same side.
-use super::context::DiagramContext;
+//! The order and the shade of the nodes during a partition.
+use super::context::Context;
+use super::context::sides::connected_groups;
 use raft_core::NodeId;
-use status::{Links, Status};
-use timeline::lab::Lab;
 
 /// Returns the nodes on each side, as indexes into `context.run.nodes`. A connected network has a
 /// single side.
-pub(crate) fn partition_sides(context: &DiagramContext) -> Vec<Vec<usize>> {
+pub(crate) fn partition_sides(context: &Context) -> Vec<Vec<usize>> {
     let ids: Vec<NodeId> = context.run.nodes.iter().map(|node| node.id).collect();
     connected_groups(&ids, &context.run.cuts)
 }
 
-/// Returns the nodes on the sides of a partition whose running nodes are not a quorum.
-pub(super) fn without_quorum(lab: &Lab) -> Vec<NodeId> {
-    if Links::of(&lab.links()).cuts.is_empty() {
-        return Vec::new();
-    }
-    let status = Status::of(lab);
-    let ids = status.node_ids_where(&|_| true);
-    let mut sides = connected_groups(&ids, &status.links.cuts);
-    if sides.len() == 1 {
-        return Vec::new();
-    }
-    sides.retain(|side| {
-        let running = || side.iter().map(|at| &status.nodes[*at]).filter(|node| node.up);
-        let voters = Vec::from_iter(running().map(|node| node.id));
-        !running().any(|node| status.count_voters(node, &voters).is_quorum)
-    });
-    sides.concat().into_iter().map(|at| ids[at]).collect()
-}
-
 /// Returns whether a node is shaded, in its lane and in the network. The shade would answer a
 /// question about the quorum.
-pub(super) fn is_shaded(context: &DiagramContext, node: NodeId) -> bool {
-    context.lesson.disclosure.verdicts && context.run.impairments.without_quorum.contains(&node)
+pub(super) fn is_shaded(context: &Context, node: NodeId) -> bool {
+    context.disclosure.verdicts && context.run.impairments.without_quorum.contains(&node)
 }
 
 /// With more sides, finding their best order would take too long.
@@ -73,35 +52,6 @@ fn followed_by(order: &[usize], side: &[usize]) -> Vec<usize> {
     let mut moved = side.iter().copied().filter(|node| !places.contains(node));
     let node_at = |place| if side.contains(&place) { Some(place) } else { moved.next() };
     order.iter().copied().chain(places.clone().filter_map(node_at)).collect()
-}
-
-/// Groups the nodes that are connected in at least one direction, directly or through other nodes.
-/// The groups contain indexes into `ids`.
-pub fn connected_groups(ids: &[NodeId], cuts: &[(NodeId, NodeId)]) -> Vec<Vec<usize>> {
-    let connected = |a: NodeId, b: NodeId| !cuts.contains(&(a, b)) || !cuts.contains(&(b, a));
-    let mut groups: Vec<Vec<usize>> = Vec::new();
-    let mut seen = vec![false; ids.len()];
-    for first in 0..ids.len() {
-        if seen[first] {
-            continue;
-        }
-        seen[first] = true;
-        let mut group = vec![first];
-        let mut next = 0;
-        while next < group.len() {
-            let current = ids[group[next]];
-            for (position, id) in ids.iter().enumerate() {
-                if !seen[position] && connected(current, *id) {
-                    seen[position] = true;
-                    group.push(position);
-                }
-            }
-            next += 1;
-        }
-        group.sort_unstable();
-        groups.push(group);
-    }
-    groups
 }
 
 #[cfg(test)]

@@ -1,30 +1,36 @@
 //! Everything that one picture shows.
 use super::caption::Anchor;
-use super::context::{DiagramContext, Hover, NetworkShare};
+use super::context::Context;
 use super::entries::{self, Entry};
 use super::focus::Focus;
-use super::highlights::LessonHighlight;
 use super::history::History;
 use super::index_set::Span;
+use super::labels::Depth;
 use super::lane::Lane;
 use super::message_label::MessageLabel;
 use super::message_look::MessageLook;
 use super::palette::Palette;
 use super::places::{self, State};
+use super::rows;
 use super::side::{self, Panel};
 use super::thin::{self, Bystanders};
-use super::transit::{MessageState, Transit, transits};
+use super::transit::transits;
 use super::variables::Slice;
-use super::{chosen, progress, rows};
+use crate::content::context::traffic::MessageState;
+use crate::content::context::traffic::Transit;
+use crate::request::highlights::Highlight;
+use crate::request::network::NetworkShare;
+use crate::request::selection::Hover;
 use cluster::event::LossReason;
 use cluster::view::NetworkFault;
-use i18n::Locale;
+use cluster::view::NodeView;
+use i18n::{Locale, args, keys};
 use raft_core::{Index, NodeId};
 
 pub(crate) struct Picture<'a> {
-    /// Private to `content`, so that the layout and the marks cannot show anything that a lesson or
-    /// a question hides.
-    pub(super) context: &'a DiagramContext<'a>,
+    /// Private to `content`, so that the layout and the marks cannot show anything that the
+    /// request hides.
+    pub(super) context: &'a Context<'a>,
     pub locale: Locale,
     pub palette: Palette,
     /// From top to bottom.
@@ -43,20 +49,20 @@ pub(crate) struct Picture<'a> {
     /// Whether a click on an index answers a question.
     pub asks_index: bool,
     /// The indexes that are highlighted as the right and the wrong answer to a question.
-    pub answers: &'a [(Index, LessonHighlight)],
+    pub answers: &'a [(Index, Highlight)],
     pub hovered_index: Option<Index>,
     /// The nodes to keep in view if the pane scrolls, most important first.
     pub subjects: Vec<NodeId>,
 }
 
 impl<'a> Picture<'a> {
-    pub(crate) fn new(context: &'a DiagramContext<'a>, form: Bystanders) -> Self {
+    pub(crate) fn new(context: &'a Context<'a>, form: Bystanders) -> Self {
         Picture::featuring(context, context.subject.featured.as_deref(), form)
     }
 
     /// Returns the picture in which all but these nodes are bystanders. `None` means all nodes.
     pub(crate) fn featuring(
-        context: &'a DiagramContext<'a>,
+        context: &'a Context<'a>,
         featured: Option<&[NodeId]>,
         form: Bystanders,
     ) -> Self {
@@ -67,15 +73,15 @@ impl<'a> Picture<'a> {
         transits.retain(|it| has_lane(it.message.from) && has_lane(it.message.to));
         let label = MessageLabel::new(context, &transits);
 
-        let bystanders = match &context.lesson.destination {
-            _ if chosen::are_exclusive(context) => thin::unchosen(context),
+        let bystanders = match &context.room.reserved {
+            _ if context.rules.is_focused => thin::unchosen(context),
             Some(card) => card.thin_nodes(),
             None => thin::bystanders(context, featured, label.as_ref()),
         };
         // During a repair, a headline can also be about a thin line.
         let ignored = if context.repair_scope().is_some() { 0 } else { bystanders.len() };
         let focus = Focus::new(context, rows.len().saturating_sub(ignored));
-        let (leader, side) = (progress::shown_leader(context), side::panels(context));
+        let (leader, side) = (context.shown_leader(), side::panels(context));
         let lane = |row: &rows::Row| Lane::new(context, row, leader, &focus, &side);
         let lanes = rows.iter().map(lane).collect();
         let lanes = match form {
@@ -96,10 +102,10 @@ impl<'a> Picture<'a> {
             palette: Palette::new(context),
             label: if has_route { label } else { None },
             history: History::new(context),
-            progress_key: leader.and_then(|leader| progress::key(context, leader, &lanes)),
+            progress_key: leader.and_then(|leader| progress_key(context, leader, &lanes)),
             has_legend_link: context.selection.has_legend_link,
-            asks_index: context.lesson.highlights.asks_index,
-            answers: &context.lesson.highlights.columns,
+            asks_index: context.highlights.asks_index,
+            answers: &context.highlights.columns,
             hovered_index: match context.selection.hovered {
                 Some(Hover::Cell { index, .. }) => Some(index),
                 _ => None,
@@ -143,18 +149,18 @@ impl<'a> Picture<'a> {
         }
     }
 
-    /// Returns whether a caption outside a card quotes the command that the headline names.
+    /// Returns whether a caption in a steady picture quotes the command that the headline names.
     pub(crate) fn is_narrated_command(&self, anchor: Anchor) -> bool {
         let entry = self.context.narrated.entry;
-        !self.is_card() && matches!(anchor, Anchor::Command(index) if Some(index) == entry)
+        !self.is_tight() && matches!(anchor, Anchor::Command(index) if Some(index) == entry)
     }
 
-    pub(crate) fn is_card(&self) -> bool {
-        self.context.policy().is_card()
+    pub(crate) fn is_tight(&self) -> bool {
+        self.context.rules.is_tight
     }
 
-    pub(crate) fn is_figure(&self) -> bool {
-        self.context.lesson.is_figure
+    pub(crate) fn moves_timers_into_lanes(&self) -> bool {
+        self.context.rules.moves_timers_into_lanes
     }
 
     /// Returns the most important side panels that fit in this many columns.
@@ -203,12 +209,13 @@ impl<'a> Picture<'a> {
     }
 
     pub(crate) fn entry_of_slice(&self, lane: &Lane, slice: &Slice, index: Index) -> Option<Entry> {
-        slice.entry(self.context, lane.node, index)
+        let view = slice.entries.iter().find(|entry| entry.index == index)?;
+        Some(Entry::plain(self.context, lane.node, view))
     }
 
     /// Returns whether a question asks, or has asked, for an index.
     pub(crate) fn has_index_question(&self) -> bool {
-        self.asks_index || self.context.lesson.highlights.has_asked_index
+        self.asks_index || self.context.highlights.has_asked_index
     }
 }
 
@@ -217,10 +224,11 @@ fn row_of(lanes: &[Lane], node: NodeId) -> Option<usize> {
 }
 
 /// Returns the nodes that the picture is about, starting with those that the card's text names.
-fn nodes_to_reveal(context: &DiagramContext, focus: &Focus) -> Vec<NodeId> {
+fn nodes_to_reveal(context: &Context, focus: &Focus) -> Vec<NodeId> {
     let mentioned = &context.subject.mentioned;
     let both = focus.nodes.iter().filter(|node| mentioned.contains(node));
-    chosen::nodes(context)
+    context
+        .chosen_nodes()
         .iter()
         .chain(both)
         .chain(mentioned)
@@ -228,4 +236,20 @@ fn nodes_to_reveal(context: &DiagramContext, focus: &Focus) -> Vec<NodeId> {
         .chain(&focus.nodes)
         .copied()
         .collect()
+}
+
+/// Returns a text that says which leader's `Progress` the strips show, or `None` without strips.
+fn progress_key(context: &Context, leader: &NodeView, lanes: &[Lane]) -> Option<String> {
+    // Such a picture has a title on each strip, or a text that says it.
+    if context.details.is_about_subject {
+        return None;
+    }
+    if lanes.iter().all(|lane| lane.progress.is_none()) {
+        return None;
+    }
+    let key = match context.look.depth {
+        Depth::Etcd => keys::PICTURE_PROGRESS_KEY,
+        Depth::Paper => keys::PICTURE_PROGRESS_KEY_PAPER,
+    };
+    Some(context.fill(key, args![leader = leader.id]))
 }

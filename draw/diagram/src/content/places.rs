@@ -1,15 +1,13 @@
 //! The three rows of an opened lane: `unstable`, `Storage` and the WAL.
 mod moves;
 
-use super::chosen;
-use super::context::DiagramContext;
+use super::context::Context;
 use super::deleted::cause;
 use super::entries::{self, Entry, Snapshot};
 use super::index_set::Span;
 use super::labels;
 use super::meaning::Meaning;
 use super::style::Tone;
-use super::subject::{Diagram, Layer};
 use super::values::Value;
 use causes::why::Variable;
 use cluster::event::TruncateReason;
@@ -67,28 +65,9 @@ pub(crate) enum State {
     Torn,
 }
 
-/// Returns whether a node's lane is opened into three rows. The Storage diagram opens its nodes,
-/// and a card also opens any node whose `unstable` overrides different entries in `Storage`.
-pub(super) fn is_opened(context: &DiagramContext, node: &NodeView) -> bool {
-    let is_open_by_itself = || {
-        context.is_at_card()
-            && context.lesson.disclosure.shows(Layer::Storage)
-            && context.lesson.disclosure.verdicts
-            && !context.run.storage(node).stale.is_empty()
-    };
-    let is_chosen =
-        context.subject.diagram == Diagram::Storage && chosen::nodes(context).contains(&node.id);
-    (is_chosen || is_open_by_itself()) && has_rows(context, node)
-}
-
-/// Only the etcd view has the three rows, and a node of a trace has no WAL.
-pub(super) fn has_rows(context: &DiagramContext, node: &NodeView) -> bool {
-    context.is_etcd_view() && context.run.places(node.id).is_some()
-}
-
 impl Places {
-    pub(super) fn new(context: &DiagramContext, node: &NodeView) -> Option<Self> {
-        if !is_opened(context, node) {
+    pub(super) fn new(context: &Context, node: &NodeView) -> Option<Self> {
+        if !context.is_opened(node) {
             return None;
         }
         let view = context.run.places(node.id)?;
@@ -110,7 +89,7 @@ impl Places {
             wal: format!("WAL {}", range_of_wal(context, &view)),
             hard_state: hard_state(context, node),
             moved: None,
-            has_verdicts: context.lesson.disclosure.verdicts,
+            has_verdicts: context.disclosure.verdicts,
         };
         places.add_torn_record(context, &view);
         // A question can ask what `unstable`, `Storage` or the WAL holds. The captions would answer
@@ -144,7 +123,7 @@ impl Places {
         differs.then(|| (first, self.last_index()))
     }
 
-    fn add_torn_record(&mut self, context: &DiagramContext, view: &PlacesView) {
+    fn add_torn_record(&mut self, context: &Context, view: &PlacesView) {
         let Some(id) = view.torn else { return };
         if self.rows.last().is_some_and(|row| id.index <= row.span.1) {
             self.rows.push(Row { span: (id.index, id.index - 1), ..Row::default() });
@@ -155,7 +134,7 @@ impl Places {
         self.rows.last_mut().expect("the WAL has a row").remains.push((entry, State::Torn));
     }
 
-    fn explain_memory(&mut self, context: &DiagramContext, node: &NodeView) {
+    fn explain_memory(&mut self, context: &Context, node: &NodeView) {
         if let Some((index, _)) = self.shadow {
             let keys = [keys::PICTURE_PLACES_SHADOW, keys::PICTURE_PLACES_SHADOW_SHORT];
             self.rows[STORAGE].caption = keys.map(|key| context.fill(key, args![index])).to_vec();
@@ -181,7 +160,7 @@ impl Places {
         }
     }
 
-    fn explain_disk(&mut self, context: &DiagramContext, node: &NodeView) {
+    fn explain_disk(&mut self, context: &Context, node: &NodeView) {
         let last = self.rows.len() - 1;
         for (number, row) in self.rows.iter_mut().enumerate().skip(WAL) {
             let is_torn = number == last && node.host.wal_torn;
@@ -230,7 +209,7 @@ pub(super) fn name(row: usize) -> &'static str {
     ["unstable", "Storage", "WAL"][row.min(WAL)]
 }
 
-fn texts(context: &DiagramContext, keys: &[Key]) -> Vec<String> {
+fn texts(context: &Context, keys: &[Key]) -> Vec<String> {
     keys.iter().map(|key| context.text(*key)).collect()
 }
 
@@ -246,7 +225,7 @@ fn shadow_start(view: &PlacesView) -> Option<Index> {
 
 /// Returns the entries of a row within `span`.
 pub(super) fn entries(
-    context: &DiagramContext,
+    context: &Context,
     node: &NodeView,
     row: usize,
     (first, last): Span,
@@ -263,7 +242,7 @@ pub(super) fn entries(
         let is_overwritten = row >= WAL && overwritten_from.is_some_and(|it| it <= entry.index);
         let is_overridden =
             shadow_start(&view).is_some_and(|it| it <= entry.index) && !is_in_log(entry);
-        context.lesson.disclosure.verdicts && (is_overwritten || is_overridden)
+        context.disclosure.verdicts && (is_overwritten || is_overridden)
     };
     let place = name(row);
     let entry = |view: &EntryView| {
@@ -282,12 +261,7 @@ pub(super) fn entries(
     run.entries.iter().map(entry).collect()
 }
 
-fn snapshot(
-    context: &DiagramContext,
-    node: &NodeView,
-    row: usize,
-    run: &RunView,
-) -> Option<Snapshot> {
+fn snapshot(context: &Context, node: &NodeView, row: usize, run: &RunView) -> Option<Snapshot> {
     if !run.follows_snapshot {
         return None;
     }
@@ -300,7 +274,7 @@ fn snapshot(
 }
 
 /// Returns the indexes that a replay of all written records would give.
-fn range_of_wal(context: &DiagramContext, view: &PlacesView) -> String {
+fn range_of_wal(context: &Context, view: &PlacesView) -> String {
     let start = view.wal.iter().rfind(|run| run.follows_snapshot).map_or(1, |run| run.first);
     match view.wal.last() {
         Some(run) if start <= run.last => format!("{start}–{}", run.last),
@@ -310,7 +284,7 @@ fn range_of_wal(context: &DiagramContext, view: &PlacesView) -> String {
 
 /// Describes the fsynced HardState, which would survive a crash, and any fields that a later,
 /// unsynced record changes.
-fn hard_state(context: &DiagramContext, node: &NodeView) -> Vec<String> {
+fn hard_state(context: &Context, node: &NodeView) -> Vec<String> {
     let fields = |(term, vote, commit): (Term, NodeId, Index)| {
         let vote =
             if vote == NONE { context.text(keys::PICTURE_VALUE_NONE) } else { labels::node(vote) };

@@ -1,15 +1,17 @@
 //! What the Backoff diagram shows: one backoff under each probe strategy, up to one probe.
 mod screen_reader;
 
+use super::labels::caret_names;
 use super::labels::{self, Depth};
 use super::palette::Palette;
-use super::progress::caret_names;
+use crate::request::Request;
+use crate::request::backoff::{Follower, NoBackoff, ShownBackoff};
 use i18n::{Key, Locale, args, keys};
 use raft_core::{Index, NodeId, ProbeStrategy};
 use what_if::strategies::{BackoffComparison, Course, Hint, RejectedProbe, Strategy};
 
-/// The input of the Backoff diagram.
-pub struct ProbesContext<'a> {
+/// What the Backoff diagram reads from a request.
+pub(crate) struct ProbesContext<'a> {
     pub shown: Result<Probes<'a>, NoBackoff>,
     /// The followers that the user can choose from.
     pub followers: Vec<Follower>,
@@ -20,17 +22,30 @@ pub struct ProbesContext<'a> {
     pub locale: Locale,
 }
 
-/// Why the diagram has no backoff.
-pub struct NoBackoff {
-    pub reason: String,
-    /// Whether to offer *Cause a rejection*.
-    pub offers_rejection: bool,
-}
-
-pub struct Follower {
-    pub node: NodeId,
-    /// The follower's letter in Figure 7 of the paper.
-    pub letter: Option<char>,
+impl<'a> ProbesContext<'a> {
+    pub(crate) fn new(request: &'a Request) -> Self {
+        let (locale, depth) = (request.locale, request.look.depth);
+        let probes = |it: &'a ShownBackoff| Probes {
+            backoff: &it.comparison,
+            probe: it.probe,
+            locale,
+            depth,
+        };
+        let choices = request.backoff.as_ref();
+        ProbesContext {
+            shown: match choices {
+                Some(choices) => choices.shown.as_ref().map(probes).map_err(NoBackoff::clone),
+                None => Err(NoBackoff {
+                    reason: locale.get(keys::PROBES_NONE).into_owned(),
+                    offers_rejection: false,
+                }),
+            },
+            followers: choices.map_or_default(|it| it.followers.clone()),
+            chosen: choices.and_then(|it| it.chosen),
+            selected: request.selection.node,
+            locale,
+        }
+    }
 }
 
 /// A backoff up to one probe of each strategy.

@@ -1,11 +1,12 @@
 //! A leader's `Progress` for a follower. If there are several leaders, only one leader's is shown.
-use super::context::{DiagramContext, Mode};
-use super::inspected::Target;
+use super::context::Context;
+use super::labels::caret_names;
 use super::labels::progress_state;
-use super::lane::Lane;
 use super::meaning::Meaning;
-use super::subject::Layer;
 use super::values::Value;
+use crate::content::context::run::progress_of;
+use crate::request::inspected::Target;
+use crate::request::look::Layer;
 use causes::why::Variable;
 use cluster::event::LogEvent;
 use cluster::view::{NodeView, ProgressView};
@@ -37,66 +38,28 @@ pub(crate) struct Progress {
     pub description: String,
 }
 
-/// Returns the names of `Match` and `Next` in a view.
-pub(crate) fn caret_names(depth: Depth) -> [&'static str; 2] {
-    match depth {
-        Depth::Etcd => ["Match", "Next"],
-        Depth::Paper => ["matchIndex", "nextIndex"],
-    }
-}
-
-/// Returns the leader whose `Progress` is shown: the preferred one, or else the one with the
-/// highest term.
-pub(super) fn shown_leader<'a>(context: &'a DiagramContext) -> Option<&'a NodeView> {
-    let leaders = context.run.leaders();
-    let preferred =
-        leaders.iter().find(|leader| context.selection.preferred_leader == Some(leader.id));
-    preferred.or(leaders.first()).copied()
-}
-
-/// Returns whether to show the leader's `Progress` for a follower. In the Paper view, a lesson
-/// shows it only where a card asks for it. A card that selects one follower usually hides the
-/// others.
-fn is_shown(context: &DiagramContext, follower: NodeId) -> bool {
+/// Returns whether to show the leader's `Progress` for a follower. A subject that names one
+/// follower usually hides the others.
+fn is_shown(context: &Context, follower: NodeId) -> bool {
     let subject = &context.subject;
     let is_named = subject.layers.has(Layer::Progress);
     let is_repaired = context.run.repair(follower).is_some();
     let is_other =
-        context.lesson.mode == Mode::Card && subject.follower.is_some_and(|it| it != follower);
-    let is_wanted = match context.depth {
+        context.details.is_about_subject && subject.follower.is_some_and(|it| it != follower);
+    let is_wanted = match context.look.depth {
         Depth::Etcd => is_named || is_repaired || !is_other,
-        Depth::Paper if context.lesson.is_open => is_named && !is_other,
+        Depth::Paper if context.details.hides_paper_progress => is_named && !is_other,
         Depth::Paper => true,
     };
-    is_wanted && context.lesson.disclosure.shows(Layer::Progress) && !context.is_slide_about_votes()
-}
-
-/// Returns a text that says which leader's `Progress` the strips show, or `None` without strips.
-pub(super) fn key(context: &DiagramContext, leader: &NodeView, lanes: &[Lane]) -> Option<String> {
-    // A card has a title on each strip, or a text that says it.
-    if context.lesson.mode == Mode::Card {
-        return None;
-    }
-    if lanes.iter().all(|lane| lane.progress.is_none()) {
-        return None;
-    }
-    let key = match context.depth {
-        Depth::Etcd => keys::PICTURE_PROGRESS_KEY,
-        Depth::Paper => keys::PICTURE_PROGRESS_KEY_PAPER,
-    };
-    Some(context.fill(key, args![leader = leader.id]))
+    is_wanted && context.shows(Layer::Progress) && !context.hides_earlier_leader
 }
 
 impl Progress {
-    pub(super) fn new(
-        context: &DiagramContext,
-        leader: &NodeView,
-        node: &NodeView,
-    ) -> Option<Self> {
+    pub(super) fn new(context: &Context, leader: &NodeView, node: &NodeView) -> Option<Self> {
         if leader.id == node.id || !is_shown(context, node.id) {
             return None;
         }
-        let now = DiagramContext::progress_of(leader, node.id)?;
+        let now = progress_of(leader, node.id)?;
         let is_etcd = context.is_etcd_view();
         let owner =
             if is_etcd { keys::PICTURE_PROGRESS_FOR } else { keys::PICTURE_PROGRESS_FOR_PAPER };
@@ -114,7 +77,7 @@ impl Progress {
         };
         match now.state {
             // What the next probe checks is not what the selected call does.
-            ProgressState::Probe if context.selection.call.is_some() => {}
+            ProgressState::Probe if context.call.is_some() => {}
             ProgressState::Probe => {
                 progress.probed = Some(now.next.saturating_sub(1));
                 progress.needs_snapshot = now.next < leader.log.first;
@@ -129,7 +92,7 @@ impl Progress {
     }
 }
 
-fn words(context: &DiagramContext, leader: NodeId, now: &ProgressView) -> [Option<Value>; 4] {
+fn words(context: &Context, leader: NodeId, now: &ProgressView) -> [Option<Value>; 4] {
     let follower = now.follower;
     let before = context.run.log_events().find_map(|event| match event {
         LogEvent::ProgressChanged { leader: by, follower: of, before, .. }
@@ -143,10 +106,10 @@ fn words(context: &DiagramContext, leader: NodeId, now: &ProgressView) -> [Optio
     let index = |name, field: fn(&ProgressView) -> Index, target, variable| Value {
         text: format!("{name} {}", field(now)),
         is_lit: context.is_lit(follower, target, field(now) != field(before)),
-        is_inspected: context.selection.inspected.has(follower, target),
+        is_inspected: context.inspected.has(follower, target),
         ..Value::with_causes(context, leader, variable)
     };
-    let [matched, next] = caret_names(context.depth);
+    let [matched, next] = caret_names(context.look.depth);
     let mut words = [
         None,
         None,
@@ -165,16 +128,17 @@ fn words(context: &DiagramContext, leader: NodeId, now: &ProgressView) -> [Optio
             state.to_owned()
         },
         is_lit: context.is_lit(follower, Target::State, has_new_state),
-        is_inspected: context.selection.inspected.has(follower, Target::State),
+        is_inspected: context.inspected.has(follower, Target::State),
         ..Value::with_causes(context, leader, Variable::State(follower))
     });
     let (count, limit) = (now.inflights.slots.len(), now.inflights.limit);
     let has_new_count = count != before.inflights.slots.len();
     // At a script's mark, a full window is a result of the steps that the picture sums up.
-    let is_result =
-        now.inflights.full && context.run.evidence.is_summary && !context.lesson.is_open;
+    let is_result = now.inflights.full
+        && context.run.evidence.is_summary
+        && !context.details.ignores_full_window;
     let is_lit = context.is_lit(follower, Target::Inflights, has_new_count || is_result);
-    let is_inspected = context.selection.inspected.has(follower, Target::Inflights);
+    let is_inspected = context.inspected.has(follower, Target::Inflights);
     // Only Replicate uses `Inflights`, so other states show it only if it has changed or is
     // highlighted.
     if now.state == ProgressState::Replicate || has_new_count || is_lit || is_inspected {
@@ -192,7 +156,7 @@ fn words(context: &DiagramContext, leader: NodeId, now: &ProgressView) -> [Optio
 }
 
 /// Explains why a leader has paused sending to a follower.
-fn pause_reason(context: &DiagramContext, progress: &ProgressView) -> String {
+fn pause_reason(context: &Context, progress: &ProgressView) -> String {
     let key = match progress.state {
         ProgressState::Probe => keys::PICTURE_PAUSED_PROBE,
         ProgressState::Replicate if progress.inflights.full => keys::PICTURE_PAUSED_FULL,
@@ -203,7 +167,7 @@ fn pause_reason(context: &DiagramContext, progress: &ProgressView) -> String {
     context.fill(key, args![limit, index])
 }
 
-fn describe(context: &DiagramContext, leader: NodeId, progress: &ProgressView) -> String {
+fn describe(context: &Context, leader: NodeId, progress: &ProgressView) -> String {
     let ProgressView { follower, matched, next, .. } = *progress;
     let args = args![leader, follower, state = progress_state(progress.state), matched, next];
     if !context.is_etcd_view() {

@@ -1,17 +1,17 @@
 //! The Ready line: the work that is left in a node's current `Ready`, or else in its next one.
 
-use super::context::DiagramContext;
+use super::context::Context;
 use super::labels;
-use super::subject::Layer;
+use crate::request::look::Layer;
 use cluster::view::{HostStage, Internals, MessageFields, NodeView, ReadyView};
 use i18n::{Key, args, keys};
 use raft_core::is_local_msg_target;
 
 /// Returns ever shorter versions of the line `Ready: …`, or nothing if the node is idle. Once a
 /// Ready has passed its work to the storage threads, the line names their messages instead.
-pub(super) fn wordings(context: &DiagramContext, node: &NodeView) -> Vec<String> {
-    let disclosure = context.lesson.disclosure;
-    let is_shown = context.is_etcd_view() && disclosure.leftovers && disclosure.shows(Layer::Ready);
+pub(super) fn wordings(context: &Context, node: &NodeView) -> Vec<String> {
+    let disclosure = context.disclosure;
+    let is_shown = context.is_etcd_view() && disclosure.leftovers && context.shows(Layer::Ready);
     if !is_shown || is_known_idle(context, node) {
         return Vec::new();
     }
@@ -50,16 +50,16 @@ fn without_handed_over(ready: &ReadyView, node: &NodeView) -> ReadyView {
 
 /// Returns whether to highlight the Ready line because a card is about it. During a question, the
 /// highlight would hint at the answer.
-pub(super) fn is_named(context: &DiagramContext) -> bool {
-    context.is_at_card()
+pub(super) fn is_named(context: &Context) -> bool {
+    context.is_at_subject()
         && context.subject.layers.has(Layer::Ready)
-        && context.lesson.disclosure.verdicts
+        && context.disclosure.verdicts
 }
 
 /// A cheap check for an idle node, because most nodes are idle in most frames and reading their
 /// internals is costly. It cannot decide for a paused node or a node of an etcd test script,
 /// because those report no stage even if they have a Ready.
-fn is_known_idle(context: &DiagramContext, node: &NodeView) -> bool {
+fn is_known_idle(context: &Context, node: &NodeView) -> bool {
     let reports_stages = context.run.kind.has_state_machines && !node.paused;
     let has_busy_thread = node.host.threads.iter().any(|thread| thread.stage.is_some());
     reports_stages && node.host.stage.is_none() && !has_busy_thread
@@ -67,7 +67,7 @@ fn is_known_idle(context: &DiagramContext, node: &NodeView) -> bool {
 
 /// Lists the work that is left in a Ready. `persist_entries` is the text for persisting its
 /// entries.
-fn work(context: &DiagramContext, ready: &ReadyView, persist_entries: Key) -> Vec<String> {
+fn work(context: &Context, ready: &ReadyView, persist_entries: Key) -> Vec<String> {
     let (done, left) = ready.stages.split_at(ready.stages_done);
     let with_entries = |key, (first, last)| {
         context.fill(key, args![entries = labels::entries(context.locale, first, last)])
@@ -99,18 +99,18 @@ fn work(context: &DiagramContext, ready: &ReadyView, persist_entries: Key) -> Ve
 
 /// Describes the messages to other nodes. Heartbeats are left out, because the text would change
 /// too fast to read.
-fn send(context: &DiagramContext, ready: &ReadyView) -> Option<String> {
+fn send(context: &Context, ready: &ReadyView) -> Option<String> {
     let to_peers = ready.messages.iter().filter(|message| !is_local_msg_target(message.to));
     let kinds = Vec::from_iter(to_peers.map(|it| it.kind).filter(|kind| !kind.is_heartbeat()));
     let (kind, count) = (*kinds.first()?, kinds.len());
     let is_uniform = kinds.iter().all(|other| *other == kind);
     let key = if is_uniform { keys::PICTURE_READY_SEND_TYPE } else { keys::PICTURE_READY_SEND };
-    let kind = labels::message_name(context.locale, context.depth, kind);
+    let kind = labels::message_name(context.locale, context.look.depth, kind);
     Some(context.fill(key, args![count, kind]))
 }
 
 /// Describes the oldest message with entries that each storage thread has not finished.
-fn work_of_threads(context: &DiagramContext, internals: &Internals) -> Vec<String> {
+fn work_of_threads(context: &Context, internals: &Internals) -> Vec<String> {
     if let Some((first, last)) = internals.applyc.entries {
         let text = labels::entries(context.locale, first, last);
         return vec![context.fill(keys::WORD_LABELLED, args![name = "applyc", text])];

@@ -1,6 +1,7 @@
 //! What has happened since the latest action, that is, since a user or a script last did more than
 //! let the cluster run. Free play reserves room for all of it until the next action, so that the
 //! cells do not grow and shrink while a run plays.
+use crate::request::moment::Earlier;
 use causes::evidence::{Evidence, Kind, Query, Repair, Struck};
 use cluster::input::Input;
 use raft_core::{Index, MessageType, NodeId};
@@ -27,13 +28,13 @@ pub struct Recent {
     pub(crate) scope: Option<Arc<RepairScope>>,
     /// Whether the backoffs and the deleted entries are drawn, as they are at a script's mark.
     /// Otherwise only their room is reserved.
-    pub is_drawn: bool,
+    pub(crate) is_drawn: bool,
     /// Whether steady writes are on. Too much then happens to reserve room for any of it.
     pub(crate) is_under_load: bool,
 }
 
 impl Recent {
-    pub fn new(run: &Timeline) -> Self {
+    pub(crate) fn new(run: &Timeline, earlier: Earlier) -> Self {
         if status::has_load(run.lab()) {
             return Recent { is_under_load: true, ..Recent::default() };
         }
@@ -45,11 +46,9 @@ impl Recent {
             Fact::Committed(commit) => Some(commit.entry.index),
             _ => None,
         };
-        let mut hidden = Kind::AUTOMATIC.to_vec();
-        hidden.retain(|kind| !matches!(kind, Kind::Rejections | Kind::Removed));
-        let query =
-            Query { since: action.saturating_sub(1), is_summary: true, hidden, ..Query::default() };
-        let Evidence { repairs, struck, .. } = Evidence::find(run, &query);
+        let is_ignored = earlier == Earlier::Ignored;
+        let Evidence { repairs, struck, .. } =
+            if is_ignored { Evidence::default() } else { marks_since(run, action) };
         let scope = journal.repair_scope(run.position()).cloned();
         let measured_at = scope.as_ref().map_or(run.position(), |it| it.start());
         Recent {
@@ -62,16 +61,20 @@ impl Recent {
                 _ => None,
             },
             first_receiver: first_receiver(run, topic),
-            scope,
-            is_drawn: false,
+            scope: scope.filter(|_| !is_ignored),
+            is_drawn: earlier == Earlier::Drawn,
             is_under_load: false,
         }
     }
+}
 
-    /// Drops the backoffs and the deleted entries, for a picture that shows only its own evidence.
-    pub fn without_marks(self) -> Self {
-        Recent { repairs: Vec::new(), struck: Vec::new(), scope: None, is_drawn: false, ..self }
-    }
+/// Returns the backoffs and the deleted entries from the step of an action on.
+fn marks_since(run: &Timeline, action: usize) -> Evidence {
+    let mut hidden = Kind::AUTOMATIC.to_vec();
+    hidden.retain(|kind| !matches!(kind, Kind::Rejections | Kind::Removed));
+    let query =
+        Query { since: action.saturating_sub(1), is_summary: true, hidden, ..Query::default() };
+    Evidence::find(run, &query)
 }
 
 /// Finds the latest action after which an append was sent and delivered, and returns the receiver

@@ -1,6 +1,7 @@
 //! Finds the [`RepairDemand`] of a picture.
+use super::boundaries::Boundaries;
 use super::demand::{LogDemand, RepairDemand};
-use super::fold_boundaries::{Boundaries, differences};
+use super::fold_boundaries::differences;
 use super::index_set::IndexSet;
 use super::needs::widest_command;
 use super::picture::Picture;

@@ -1,5 +1,5 @@
 //! The order of the lanes. It is that of the ring, except in the compact diagram.
-use super::context::DiagramContext;
+use super::context::Context;
 use super::partition::{node_order, partition_sides};
 use cluster::view::NodeView;
 use sorting::SortWithKey;
@@ -19,7 +19,7 @@ pub(super) struct Row<'a> {
 }
 
 /// Returns the rows from top to bottom.
-pub(super) fn rows<'a>(context: &'a DiagramContext) -> Vec<Row<'a>> {
+pub(super) fn rows<'a>(context: &'a Context) -> Vec<Row<'a>> {
     let groups = partition_sides(context);
     let main_side = (0..groups.len()).rev().max_by_key(|side| groups[*side].len());
     let side_of = |node: usize| groups.iter().position(|it| it.contains(&node)).unwrap_or(0);

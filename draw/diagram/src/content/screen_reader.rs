@@ -2,7 +2,7 @@
 //! It uses the longest version of every text, and includes texts that do not fit in the picture.
 mod notes;
 
-use super::context::DiagramContext;
+use super::context::Context;
 use super::entries::{self, snapshot_index, term_runs};
 use super::index_set::Span;
 use super::lane::Lane;
@@ -11,8 +11,9 @@ use super::message_label::{effect, effect_text};
 use super::message_look::state_key;
 use super::picture::Picture;
 use super::side::Panel;
-use super::transit::{MessageState, Transit};
 use super::{head, labels};
+use crate::content::context::traffic::MessageState;
+use crate::content::context::traffic::Transit;
 use cluster::view::{Durability, EntryView, MessageView, NodeView};
 use i18n::{Key, args, keys};
 use raft_core::NodeId;
@@ -160,10 +161,10 @@ fn describe_progress(picture: &Picture, node: NodeId) -> Option<String> {
 }
 
 /// Names a node's role, with a candidate's votes, its half of a joint configuration and its timer.
-fn describe_role(context: &DiagramContext, lane: &Lane, node: &NodeView) -> String {
+fn describe_role(context: &Context, lane: &Lane, node: &NodeView) -> String {
     let mut parts = vec![lane.head.role.text.clone()];
-    if node.up && !node.votes.is_empty() && context.lesson.disclosure.verdicts {
-        parts.push(labels::votes(context.locale, context.depth, node));
+    if node.up && !node.votes.is_empty() && context.disclosure.verdicts {
+        parts.push(labels::votes(context.locale, context.look.depth, node));
     }
     parts.extend(head::membership(context, node).into_iter().flatten().next());
     // The text counts in ticks, so that it does not change in every frame as the ring does.
@@ -175,7 +176,7 @@ fn describe_role(context: &DiagramContext, lane: &Lane, node: &NodeView) -> Stri
     parts.join(", ")
 }
 
-fn describe_values(context: &DiagramContext, lane: &Lane, node: &NodeView) -> String {
+fn describe_values(context: &Context, lane: &Lane, node: &NodeView) -> String {
     let mut parts = Vec::new();
     let snapshot = snapshot_index(node);
     if snapshot > 0 {
@@ -211,7 +212,7 @@ fn entries_table(picture: &Picture, columns: &[Span]) -> TableVm {
 
 /// Describes one entry or a folded range. Durability is mentioned only if the entry is not
 /// persisted.
-fn describe_entries(context: &DiagramContext, node: &NodeView, (first, last): Span) -> String {
+fn describe_entries(context: &Context, node: &NodeView, (first, last): Span) -> String {
     let log = &node.log;
     if first > log.last {
         return context.text(keys::SPOKEN_NO_ENTRY);
@@ -233,7 +234,7 @@ fn describe_entries(context: &DiagramContext, node: &NodeView, (first, last): Sp
 }
 
 /// Lists the latest terms in a folded range.
-fn describe_terms(context: &DiagramContext, node: NodeId, span: Span) -> String {
+fn describe_terms(context: &Context, node: NodeId, span: Span) -> String {
     let runs = Vec::from_iter(term_runs(context.run.entries, node, span).take(MAX_TERMS));
     let listed_from = runs.last().map_or(span.1 + 1, |((first, _), _)| *first);
     let describe = |(run, term): (Span, u64)| {
@@ -248,15 +249,15 @@ fn describe_terms(context: &DiagramContext, node: NodeId, span: Span) -> String 
 }
 
 /// Fills the text `key` with the index, the term and the value of an entry.
-fn describe_entry(context: &DiagramContext, key: Key, node: NodeId, entry: &EntryView) -> String {
+fn describe_entry(context: &Context, key: Key, node: NodeId, entry: &EntryView) -> String {
     let value = entries::describe(context, node, entry);
     context.fill(key, args![index = entry.index, term = entry.term, value])
 }
 
-fn describe_message(context: &DiagramContext, message: &MessageView) -> String {
+fn describe_message(context: &Context, message: &MessageView) -> String {
     // The first two fields are the type and the route.
-    let fields = fields(context.locale, context.depth, message).into_iter().skip(2);
-    let mut parts = vec![labels::spoken_message_label(context.locale, context.depth, message)];
+    let fields = fields(context.locale, context.look.depth, message).into_iter().skip(2);
+    let mut parts = vec![labels::spoken_message_label(context.locale, context.look.depth, message)];
     if message.held {
         parts.push(context.text(keys::MESSAGES_HELD));
     }
@@ -265,18 +266,18 @@ fn describe_message(context: &DiagramContext, message: &MessageView) -> String {
 }
 
 /// Describes a message that is drawn as delivered or lost.
-fn describe_end(context: &DiagramContext, transit: &Transit) -> Option<String> {
+fn describe_end(context: &Context, transit: &Transit) -> Option<String> {
     let state = match (transit.state, effect(context, transit)) {
         (MessageState::Held, _) => return None,
         (_, Some(effect)) if transit.is_narrated => {
-            effect_text(context.locale, context.depth, transit.message, effect)
+            effect_text(context.locale, context.look.depth, transit.message, effect)
         }
         (state, _) => context.text(state_key(state)?),
     };
     let label = if transit.is_narrated {
         describe_message(context, transit.message)
     } else {
-        labels::spoken_message_label(context.locale, context.depth, transit.message)
+        labels::spoken_message_label(context.locale, context.look.depth, transit.message)
     };
     Some(format!("{label}, {state}"))
 }

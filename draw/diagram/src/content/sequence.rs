@@ -1,7 +1,7 @@
 //! The words at an arrow of the sequence diagram: the fields that matter, and the effect.
+use super::labels::caret_names;
 use super::labels::{self, Depth};
 use super::message_label::effect_text;
-use super::progress::caret_names;
 use causes::evidence::{Delivery, Effect};
 use cluster::event::{Event, LogEvent, NetworkEvent};
 use cluster::view::MessageView;

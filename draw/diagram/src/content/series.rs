@@ -1,23 +1,15 @@
-//! The stops of a figure, which share one layout so that nothing moves between them.
-use super::context::DiagramContext;
+//! The room that a series of pictures shares, so that nothing moves between them.
+use super::context::Context;
 use super::demand::{Demand, Digits, LaneDemand, LogDemand, SideDemand};
 use super::picture::Picture;
 use super::thin::Bystanders;
-
-impl DiagramContext<'_> {
-    /// Makes the picture no larger than its content, and leaves out the nodes outside the focus.
-    pub fn show_as_figure(&mut self) {
-        self.lesson.is_figure = true;
-        let focus = &self.subject.focus;
-        self.selection.shown_nodes = (!focus.is_empty()).then(|| focus.clone());
-    }
-}
+use crate::request::Request;
 
 impl Demand {
-    /// Returns the room that one stop of a figure needs, together with that of the `earlier` ones.
-    /// A figure has a side panel only if one of its stops is about that.
-    pub fn of_figure(stop: &DiagramContext, earlier: Option<Demand>) -> Self {
-        let mut all = Demand::of_picture(&Picture::new(stop, Bystanders::Full));
+    /// Returns the room that the lanes of a request need, together with that of the `earlier`
+    /// pictures. The series has a side panel only if one of its pictures is about that.
+    pub fn of_series(request: &Request, earlier: Option<Demand>) -> Self {
+        let mut all = Demand::of_picture(&Picture::new(&Context::new(request), Bystanders::Full));
         all.side.panels.truncate(usize::from(all.side.is_required));
         let Some(earlier) = earlier else { return all };
         for lane in earlier.lanes {

@@ -1,9 +1,10 @@
 //! The side panels: counts, the election timers, or the state machines.
-use super::context::{DiagramContext, Mode, NetworkShare};
+use super::context::Context;
 use super::counts::{self, CountColumn};
-use super::inspected::Target;
 use super::labels;
-use super::subject::Layer;
+use crate::request::inspected::Target;
+use crate::request::look::Layer;
+use crate::request::network::NetworkShare;
 use causes::evidence::{Count, Decision, Kind, Outcome, Timer, Timers};
 use cluster::event::LogEvent;
 use cluster::observe::escape_control_chars;
@@ -31,10 +32,6 @@ impl Panel {
         self.counts().len().max(1)
     }
 
-    pub(super) fn counts_votes(&self) -> bool {
-        self.counts().iter().any(|it| matches!(it.decision, Some(Decision::Election { .. })))
-    }
-
     pub(crate) fn counts(&self) -> &[CountColumn] {
         match self {
             Panel::Counts(columns) => columns,
@@ -44,14 +41,14 @@ impl Panel {
 }
 
 /// Returns the panels, most important first.
-pub(super) fn panels(context: &DiagramContext) -> Vec<Panel> {
+pub(super) fn panels(context: &Context) -> Vec<Panel> {
     if context.network.share == NetworkShare::MessagesAndCount {
         return Vec::new();
     }
     let evidence = &context.run.evidence;
-    let mut panels = counts::panels(context);
+    let mut panels = Vec::from_iter(counts::panels(context).into_iter().map(Panel::Counts));
     if context.leaves_elections_to_network() {
-        panels.retain(|panel| !panel.counts_votes());
+        panels.retain(|panel| !counts::are_votes(panel.counts()));
     } else if let Some(timers) = &evidence.timers {
         let rank = |wanted: fn(Kind) -> bool| evidence.kinds.iter().position(|kind| wanted(*kind));
         let is_first = rank(|kind| kind == Kind::Timers) < rank(Kind::has_columns);
@@ -68,7 +65,7 @@ pub(super) fn panels(context: &DiagramContext) -> Vec<Panel> {
 
 /// Returns whether the state machines come before the other panels. They do on a card that asks for
 /// them, unless it shows timers, an example, or any count other than a finished commit.
-fn yields_to_machines(context: &DiagramContext) -> bool {
+fn yields_to_machines(context: &Context) -> bool {
     let evidence = &context.run.evidence;
     let is_committed = |it: &Count| {
         matches!(it.decision, Decision::Commit { .. }) && it.outcome == Outcome::Reached
@@ -81,10 +78,9 @@ fn yields_to_machines(context: &DiagramContext) -> bool {
 
 /// Returns whether nodes in free play have applied different entries, which matters more than any
 /// count.
-fn have_diverged(context: &DiagramContext) -> bool {
+fn have_diverged(context: &Context) -> bool {
     let mut violations = context.run.violations.iter();
-    context.lesson.mode == Mode::FreePlay
-        && violations.any(|it| it.invariant == "state-machine-safety")
+    !context.details.is_about_subject && violations.any(|it| it.invariant == "state-machine-safety")
 }
 
 /// The election timers, drawn to a common scale. They are either running, or frozen at the moment
@@ -107,7 +103,7 @@ pub(crate) struct TimerBar {
 }
 
 impl TimerColumn {
-    fn new(context: &DiagramContext, timers: &Timers) -> Self {
+    fn new(context: &Context, timers: &Timers) -> Self {
         let bar = |timer: &Timer| {
             let frozen = (timer.elapsed_ms * 100 / timer.timeout_ms.max(1)) as i32;
             let running = match context.run.node(timer.node) {
@@ -165,13 +161,13 @@ pub(crate) struct Machine {
 
 /// Returns each node's state machine, if they are shown. If all are empty, a card shows them only
 /// if it asks for them.
-fn machines(context: &DiagramContext) -> Option<Vec<Machine>> {
+fn machines(context: &Context) -> Option<Vec<Machine>> {
     let has_values = context.run.nodes.iter().any(|node| !node.kv.is_empty());
     let is_asked_for = context.subject.layers.has(Layer::StateMachine);
     let shows_empty =
-        !context.run.kind.is_trace && (context.lesson.mode == Mode::FreePlay || is_asked_for);
+        !context.run.kind.is_trace && (!context.details.is_about_subject || is_asked_for);
     let is_shown = context.run.kind.has_state_machines
-        && context.lesson.disclosure.shows(Layer::StateMachine)
+        && context.shows(Layer::StateMachine)
         && (has_values || shows_empty);
     is_shown.then(|| context.run.nodes.iter().map(|node| Machine::new(context, node)).collect())
 }
@@ -192,7 +188,7 @@ impl Machine {
         items
     }
 
-    fn new(context: &DiagramContext, node: &NodeView) -> Self {
+    fn new(context: &Context, node: &NodeView) -> Self {
         let applies_command = |event: &LogEvent| match event {
             LogEvent::Applied { node: id, text, .. } => *id == node.id && !text.is_empty(),
             _ => false,
@@ -223,7 +219,7 @@ impl Machine {
 /// Returns up to [`MAX_VALUES`] values as `KEY=VALUE`: first the subject's keys, then the keys that
 /// were written last. Nodes with equal state machines all look these up in the same node's log, so
 /// that they show the same keys.
-fn latest_values(context: &DiagramContext, node: &NodeView) -> Vec<String> {
+fn latest_values(context: &Context, node: &NodeView) -> Vec<String> {
     let replicas = context.run.nodes.iter().filter(|other| other.kv == node.kv);
     let source = replicas.max_by_key(|it| (it.log.machine, Reverse(it.log.first))).unwrap_or(node);
     let applied = source.log.machine;

@@ -1,7 +1,4 @@
 //! Styling that the diagrams share: the hue of a term, and the look of a role.
-use super::context::DiagramContext;
-use cluster::view::NodeView;
-use i18n::keys;
 use raft_core::StateType;
 
 /// A hue of the palette: 1 to 8, or 0 for "no term".
@@ -68,14 +65,6 @@ impl RoleStyle {
             StateType::Candidate => Self::Candidate,
             StateType::PreCandidate => Self::PreCandidate,
             StateType::Follower => Self::Follower,
-        }
-    }
-
-    /// Like [`new`](Self::new), but tells a learner from a voter.
-    pub fn of_node(context: &DiagramContext, node: &NodeView) -> Self {
-        match Self::new(node.up, node.role) {
-            Self::Follower if context.run.role_key(node) == keys::ROLE_LEARNER => Self::Learner,
-            style => style,
         }
     }
 

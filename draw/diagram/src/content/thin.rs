@@ -1,16 +1,16 @@
 //! The thin lines of the nodes that a picture is not about. Adjacent nodes in the same state share
 //! one line.
-use super::chosen;
-use super::context::DiagramContext;
+use super::context::Context;
 use super::labels;
-use super::lane::Lane;
+use super::labels::caret_names;
+use super::lane::{Lane, Thin};
 use super::message_label::MessageLabel;
-use super::progress::caret_names;
 use super::side::Panel;
 use super::style::RoleStyle;
+use crate::content::context::run::progress_of;
 use cluster::event::LogEvent;
 use cluster::view::NodeView;
-use i18n::{args, keys};
+use i18n::keys;
 use raft_core::NodeId;
 
 /// The form of the lanes that a picture is not about.
@@ -20,38 +20,22 @@ pub(crate) enum Bystanders {
     Full,
 }
 
-pub(crate) struct Thin {
-    /// For example `n2` or `n2–n6`.
-    pub name: String,
-    /// The role, followed by the status and an outdated term, in ever shorter versions.
-    pub wordings: Vec<String>,
-    /// The leader's `Match` for these nodes, if another lane has a strip to compare it with or
-    /// the headline can be about them. After a rejection it is their `Next`.
-    pub matched: Option<String>,
-    /// Whether this step has changed that `Match`.
-    pub is_match_lit: bool,
-    /// Whether a click gives the node a full lane. See [`has_fixed_lanes`].
-    pub opens: bool,
-    /// The neighbours that share the line.
-    pub others: Vec<Lane>,
-}
-
 /// Returns whether no lane may move, as during a goal or a repair. A thin line then opens
 /// only if a focus has made it.
-fn has_fixed_lanes(context: &DiagramContext) -> bool {
-    let is_fixed = context.lesson.goal.is_some() || context.repair_scope().is_some();
-    is_fixed && !chosen::are_exclusive(context)
+fn has_fixed_lanes(context: &Context) -> bool {
+    let is_fixed = context.is_anchored() || context.repair_scope().is_some();
+    is_fixed && !context.rules.is_focused
 }
 
 /// Returns the nodes that neither the focus nor the Storage diagram has chosen.
-pub(super) fn unchosen(context: &DiagramContext) -> Vec<NodeId> {
-    let chosen = chosen::nodes(context);
+pub(super) fn unchosen(context: &Context) -> Vec<NodeId> {
+    let chosen = context.chosen_nodes();
     context.run.nodes.iter().map(|node| node.id).filter(|node| !chosen.contains(node)).collect()
 }
 
 /// Returns the nodes that have no part in what the picture is about.
 pub(super) fn bystanders(
-    context: &DiagramContext,
+    context: &Context,
     featured: Option<&[NodeId]>,
     label: Option<&MessageLabel>,
 ) -> Vec<NodeId> {
@@ -60,15 +44,14 @@ pub(super) fn bystanders(
     };
     // Opened lanes need the height, so they keep only the featured nodes too. A message's route
     // can still end at a thin line.
-    if context.subject.focus.is_empty() && !has_fixed_lanes(context) {
+    if context.look.focus.is_empty() && !has_fixed_lanes(context) {
         // A card is about its evidence, but a Predict question is only about its message.
-        if context.lesson.asked_message.is_none() {
+        if context.deciding_message.is_none() {
             kept.extend(context.run.evidence.nodes());
         }
         kept.extend(label.iter().flat_map(|label| [label.from, label.to]));
     }
-    let is_bystander =
-        |node: &&NodeView| !kept.contains(&node.id) && !super::places::is_opened(context, node);
+    let is_bystander = |node: &&NodeView| !kept.contains(&node.id) && !context.is_opened(node);
     context.run.nodes.iter().filter(is_bystander).map(|node| node.id).collect()
 }
 
@@ -81,7 +64,7 @@ pub(super) fn with_quiet_lanes(lanes: Vec<Lane>, bystanders: &[NodeId]) -> Vec<L
 /// Turns the lanes of the bystanders into thin lines. The selected node keeps its lane, unless the
 /// lanes are fixed or chosen.
 pub(super) fn with_thin_lines(
-    context: &DiagramContext,
+    context: &Context,
     lanes: Vec<Lane>,
     bystanders: &[NodeId],
     side: &[Panel],
@@ -90,9 +73,9 @@ pub(super) fn with_thin_lines(
     let has_strip = lanes.iter().any(|lane| !is_bystander(lane) && lane.progress.is_some());
     // Nodes do not share a line beside a count, in which each voter needs its own row. Nor do they
     // beside a focus or on the way to a card, because shared lines would keep splitting.
-    let opens = !has_fixed_lanes(context) && !chosen::are_exclusive(context);
+    let opens = !has_fixed_lanes(context) && !context.rules.is_focused;
     let may_share = opens
-        && context.lesson.destination.is_none()
+        && context.room.reserved.is_none()
         && side.iter().all(|it| matches!(it, Panel::Machines(_)));
     let mut groups: Vec<Vec<Lane>> = Vec::new();
     for lane in lanes {
@@ -121,7 +104,7 @@ pub(super) fn with_thin_lines(
 
 /// Returns whether a lane can share a thin line with the lane above: their IDs are consecutive, no
 /// partition separates them, and their state is the same.
-fn is_like(context: &DiagramContext, above: &Lane, lane: &Lane) -> bool {
+fn is_like(context: &Context, above: &Lane, lane: &Lane) -> bool {
     let look = |lane: &Lane| {
         let node = context.run.node(lane.node)?;
         let status = lane.head.status.as_ref().map(|status| status.wordings.clone());
@@ -137,12 +120,12 @@ fn is_like(context: &DiagramContext, above: &Lane, lane: &Lane) -> bool {
     lane.node == above.node + 1 && !lane.starts_side && look(above) == look(lane)
 }
 
-fn matched(context: &DiagramContext, lane: &Lane) -> Option<u64> {
-    let leader = super::progress::shown_leader(context).filter(|it| it.id != lane.node)?;
-    Some(DiagramContext::progress_of(leader, lane.node)?.matched)
+fn matched(context: &Context, lane: &Lane) -> Option<u64> {
+    let leader = context.shown_leader().filter(|it| it.id != lane.node)?;
+    Some(progress_of(leader, lane.node)?.matched)
 }
 
-fn thin_line(context: &DiagramContext, lane: Lane, others: Vec<Lane>, has_strip: bool) -> Lane {
+fn thin_line(context: &Context, lane: Lane, others: Vec<Lane>, has_strip: bool) -> Lane {
     let head = &lane.head;
     let name = match others.last() {
         Some(last) => format!("{}–{}", head.name, labels::node(last.node)),
@@ -165,8 +148,8 @@ fn thin_line(context: &DiagramContext, lane: Lane, others: Vec<Lane>, has_strip:
     // During a repair or beside a focus, the headline can be about a thin line, and its
     // acknowledgement must show.
     let is_in_repair = context.repair_scope().is_some();
-    let is_narrated = is_in_repair || chosen::are_exclusive(context);
-    let [match_name, _] = caret_names(context.depth);
+    let is_narrated = is_in_repair || context.rules.is_focused;
+    let [match_name, _] = caret_names(context.look.depth);
     let shows_match = has_strip && context.is_etcd_view() || is_narrated && lane.progress.is_some();
     let mut matched = match matched(context, &lane) {
         Some(index) if shows_match => Some(format!("{match_name} {index}")),
@@ -184,9 +167,9 @@ fn thin_line(context: &DiagramContext, lane: Lane, others: Vec<Lane>, has_strip:
 }
 
 /// Returns whether this step has handled a rejection by a node that is outside the focus.
-fn has_backed_off(context: &DiagramContext, lane: &Lane) -> bool {
+fn has_backed_off(context: &Context, lane: &Lane) -> bool {
     let is_own = |event: &LogEvent| matches!(event, LogEvent::RejectHandled { follower, .. } if *follower == lane.node);
-    chosen::are_exclusive(context) && context.run.log_events().any(is_own)
+    context.rules.is_focused && context.run.log_events().any(is_own)
 }
 
 /// Removes a lane's strip, backoff, deleted entries, captions and tint.
@@ -201,12 +184,5 @@ fn quiet(lane: Lane) -> Lane {
         speaks: false,
         is_tinted: false,
         ..lane
-    }
-}
-
-impl Thin {
-    /// Returns the tooltip, which says that a click opens the line.
-    pub(crate) fn title(&self, locale: i18n::Locale) -> String {
-        locale.format(keys::PICTURE_THIN_OPEN, args![nodes = self.name])
     }
 }

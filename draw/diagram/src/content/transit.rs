@@ -1,200 +1,24 @@
-//! How far each message has travelled. This depends only on the state of the run, so seeking,
-//! exports and reduced motion agree with playback.
-use super::context::DiagramContext;
-use super::subject::Layer;
+//! Chooses the messages that a picture shows.
+use super::context::Context;
+use super::context::traffic::{MAX_MESSAGES, MessageState, Transit, in_flight, lost};
+use crate::request::look::Layer;
 use causes::evidence::{Delivery, Effect};
-use cluster::event::{Event, LossReason, NetworkEvent};
-use cluster::input::MessageId;
-use cluster::view::{LinkView, MessageView};
-use raft_core::{MessageType, NodeId};
+use cluster::event::{Event, NetworkEvent};
+use cluster::view::MessageView;
+use raft_core::MessageType;
 use sorting::SortWithKey;
-use timeline::{Flight, MessageOutcome, Timeline};
 
-/// Maximum number of messages in the gutter, because more would be illegible.
-const MAX_MESSAGES: usize = 80;
 /// On a card, a marker is at least this far along its route, because a marker that rests at its
 /// sender would look like an arrowhead.
 const MIN_PROGRESS_ON_CARD: f64 = 0.2;
 
-/// What the diagrams know about the network, apart from the messages in flight.
-#[derive(Clone, Debug, Default)]
-pub struct Traffic {
-    /// The virtual time of the step. `None` if no clock moves the messages.
-    pub now_ms: Option<u64>,
-    /// Whether the browser moves the markers until the next redraw.
-    pub is_moving: bool,
-    /// The messages that were lost in this step or, with a clock, less than one mean delay ago.
-    pub losses: Vec<RecentLoss>,
-    /// The links whose delay is not the cluster's.
-    pub own_delays: Vec<LinkView>,
-    /// The mean delay of the other links.
-    pub mean_delay_ms: u64,
-    /// The first acknowledgement of each node that has recently received a snapshot.
-    pub after_snapshots: Vec<MessageId>,
-}
-
-#[derive(Clone, Debug)]
-pub struct RecentLoss {
-    message: MessageView,
-    reason: LossReason,
-    at_ms: u64,
-    /// Whether the step that sent the message also lost it.
-    is_at_send: bool,
-}
-
-impl Traffic {
-    /// Returns the traffic at the current position of a run that is not playing.
-    pub fn new(run: &Timeline) -> Self {
-        let (lab, position) = (run.lab(), run.position());
-        let config = lab.config().filter(|config| config.clock);
-        let now_ms = config.map(|_| lab.now_ms());
-        let mean_delay_ms = config.map_or(0, |config| mean(config.delay_ms));
-        let losses = run.chronicle().losses_until(position).take(MAX_MESSAGES);
-        let losses = losses.map_while(|loss| {
-            let at_ms = run.summary_at(loss.position).at_ms;
-            let is_recent =
-                loss.position == position || now_ms.is_some_and(|now| now < at_ms + mean_delay_ms);
-            is_recent.then(|| RecentLoss {
-                message: loss.message.clone(),
-                reason: loss.reason,
-                at_ms,
-                is_at_send: is_sent_at(run, loss.message.id, loss.position),
-            })
-        });
-        let mut own_delays = lab.links();
-        own_delays.retain(|link| config.is_some_and(|config| config.delay_ms != link.delay_ms));
-        Traffic {
-            now_ms,
-            is_moving: false,
-            losses: losses.collect(),
-            own_delays,
-            mean_delay_ms,
-            after_snapshots: responses_after_snapshots(run),
-        }
-    }
-
-    /// Returns how far along its link the simulator has dropped a message, from 0 to 1.
-    pub(crate) fn place_of_loss(&self, message: &MessageView, reason: LossReason) -> f64 {
-        let recent = self.losses.iter().find(|it| it.message.id == message.id);
-        let has_schedule = message.due_ms > message.sent_ms;
-        let is_at_send = recent.map_or(!has_schedule, |it| it.is_at_send);
-        match (reason, recent) {
-            (LossReason::Cut | LossReason::Chance, _) if is_at_send => 0.0,
-            (LossReason::Dropped, Some(loss)) if has_schedule && !message.held => {
-                Schedule::of_flight(message).progress(loss.at_ms as f64)
-            }
-            (LossReason::Dropped | LossReason::Unrecorded, _) => 0.5,
-            _ => 1.0,
-        }
-    }
-
-    /// Returns the recent losses, and the places of `messages`, which are in flight.
-    pub(crate) fn transits<'m>(&'m self, messages: &[&'m MessageView]) -> Vec<Transit<'m>> {
-        let losses = self.losses.iter().map(|loss| lost(loss, self));
-        losses.chain(messages.iter().map(|message| in_flight(message, messages, self))).collect()
-    }
-
-    /// Returns the mean delay of a link, if it has a delay of its own.
-    pub(crate) fn own_delay_ms(&self, from: NodeId, to: NodeId) -> Option<u64> {
-        let link = self.own_delays.iter().find(|link| (link.from, link.to) == (from, to))?;
-        Some(mean(link.delay_ms))
-    }
-}
-
-fn is_sent_at(run: &Timeline, id: MessageId, position: usize) -> bool {
-    let flights = run.chronicle().flights();
-    let first = flights.partition_point(|flight| flight.sent < position);
-    let end = flights.partition_point(|flight| flight.sent <= position);
-    flights.range(first..end).any(|flight| flight.id == id)
-}
-
-fn responses_after_snapshots(run: &Timeline) -> Vec<MessageId> {
-    let flights = run.chronicle().flights();
-    let end = flights.partition_point(|flight| flight.sent <= run.position());
-    let recent = || flights.range(end.saturating_sub(MAX_MESSAGES)..end);
-    let response = |snapshot: Flight| {
-        let (arrived, MessageOutcome::Delivered) = snapshot.end? else { return None };
-        let mut later = recent().filter(|it| it.from == snapshot.to && it.sent >= arrived);
-        later.find(|it| it.kind == MessageType::MsgAppResp && !it.reject).map(|it| it.id)
-    };
-    recent().filter(|it| it.kind == MessageType::MsgSnap).filter_map(response).collect()
-}
-
-fn mean((low, high): (u64, u64)) -> u64 {
-    low.midpoint(high)
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MessageState {
-    InFlight,
-    Held,
-    /// Delivered in this step, or delivered earlier and shown as a card's evidence.
-    Delivered,
-    Lost(LossReason),
-}
-
-/// The span of virtual time during which a marker travels along its route.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Schedule {
-    pub start_ms: u64,
-    pub duration_ms: u64,
-}
-
-impl Schedule {
-    fn of_flight(message: &MessageView) -> Self {
-        let duration_ms = message.due_ms.saturating_sub(message.sent_ms);
-        Schedule { start_ms: message.sent_ms, duration_ms: duration_ms.max(1) }
-    }
-
-    /// Returns the fraction of the schedule that has passed at a virtual time, from 0 to 1.
-    pub fn progress(self, at_ms: f64) -> f64 {
-        ((at_ms - self.start_ms as f64) / self.duration_ms as f64).clamp(0.0, 1.0)
-    }
-}
-
-/// A message that is drawn.
-#[derive(Clone, Copy)]
-pub struct Transit<'m> {
-    pub message: &'m MessageView,
-    pub state: MessageState,
-    /// How far the marker has come along its route, from 0 to 1.
-    pub progress: f64,
-    /// `None` if the marker does not move until the next redraw.
-    pub schedule: Option<Schedule>,
-    /// The fraction of its flight that a lost message had completed. `None` if it was lost when
-    /// sent.
-    pub lost_after: Option<f64>,
-    /// Whether this message gets the label: the user has selected it, or else the step or the
-    /// question is about it.
-    pub is_narrated: bool,
-}
-
-impl<'m> Transit<'m> {
-    fn still(message: &'m MessageView, state: MessageState, progress: f64) -> Self {
-        Transit { message, state, progress, schedule: None, lost_after: None, is_narrated: false }
-    }
-
-    fn timed(
-        message: &'m MessageView,
-        state: MessageState,
-        schedule: Schedule,
-        traffic: &Traffic,
-    ) -> Self {
-        let progress = schedule.progress(traffic.now_ms.unwrap_or(0) as f64);
-        Transit {
-            schedule: traffic.is_moving.then_some(schedule),
-            ..Self::still(message, state, progress)
-        }
-    }
-}
-
 /// Returns the messages to draw in the gutter, most important first.
-pub fn transits<'m>(context: &'m DiagramContext) -> Vec<Transit<'m>> {
+pub fn transits<'m>(context: &'m Context) -> Vec<Transit<'m>> {
     most_important(context, MAX_MESSAGES)
 }
 
 /// Returns at most `limit` messages to draw, most important first.
-pub(crate) fn most_important<'m>(context: &'m DiagramContext, limit: usize) -> Vec<Transit<'m>> {
+pub(crate) fn most_important<'m>(context: &'m Context, limit: usize) -> Vec<Transit<'m>> {
     let mut transits = Vec::from_iter(context.run.events.iter().filter_map(|event| match event {
         Event::Network(NetworkEvent::Delivered { message } | NetworkEvent::Queued { message }) => {
             Some(Transit::still(message, MessageState::Delivered, 0.5))
@@ -228,15 +52,15 @@ pub(crate) fn most_important<'m>(context: &'m DiagramContext, limit: usize) -> V
         .extend(waiting.iter().map(|message| in_flight(message, &waiting, &context.run.traffic)));
     transits.sort_with_key(|transit| rank(transit.message));
     transits.truncate(limit);
-    if !context.lesson.disclosure.shows(Layer::Traffic) {
+    if !context.shows(Layer::Traffic) {
         let of_card = context.run.evidence.message.as_ref().map(|it| it.message.id.0);
         let labelled = if context.narrated.is_step { narrated } else { of_card };
         transits
             .retain(|it| [labelled, context.selection.message].contains(&Some(it.message.id.0)));
     }
-    if context.is_at_card() {
+    if context.is_at_subject() {
         narrated = keep_for_card(context, &mut transits, narrated);
-    } else if is_still_of_lesson(context) {
+    } else if hides_heartbeats(context) {
         transits.retain(|it| {
             let is_routine = it.message.kind.is_heartbeat() && !it.message.held;
             !is_routine || Some(it.message.id.0) == narrated
@@ -248,19 +72,18 @@ pub(crate) fn most_important<'m>(context: &'m DiagramContext, limit: usize) -> V
     transits
 }
 
-/// Returns whether a lesson has stopped its clock, as at the start of a goal. Heartbeats are then
-/// hidden, because a heartbeat that does not move is a meaningless dot.
-fn is_still_of_lesson(context: &DiagramContext) -> bool {
+/// Returns whether to leave out the heartbeats, which are meaningless dots while they do not move.
+fn hides_heartbeats(context: &Context) -> bool {
     let traffic = &context.run.traffic;
     let has_stopped = traffic.now_ms.is_some() && !traffic.is_moving;
-    context.lesson.is_open && context.run.evidence.is_summary && has_stopped
+    context.details.hides_still_heartbeats && context.run.evidence.is_summary && has_stopped
 }
 
 /// Keeps only the messages that a card shows: one main message, the rest of its broadcast, and any
 /// held messages. Returns the ID of the main message, which gets the label because a marker alone
 /// would be cryptic.
 fn keep_for_card(
-    context: &DiagramContext,
+    context: &Context,
     transits: &mut Vec<Transit>,
     narrated: Option<u64>,
 ) -> Option<u64> {
@@ -290,56 +113,22 @@ fn keep_for_card(
     told.map(|message| message.id.0)
 }
 
-/// Places a message according to the virtual time. Held messages, and all messages if there is no
-/// clock, are spaced evenly along their link.
-fn in_flight<'m>(message: &'m MessageView, all: &[&MessageView], traffic: &Traffic) -> Transit<'m> {
-    let waits = |message: &MessageView| message.held || traffic.now_ms.is_none();
-    if !waits(message) {
-        return Transit::timed(
-            message,
-            MessageState::InFlight,
-            Schedule::of_flight(message),
-            traffic,
-        );
-    }
-    let is_on_link = |other: &&&MessageView| (other.from, other.to) == (message.from, message.to);
-    let queue = all.iter().filter(is_on_link).filter(|other| waits(other));
-    let behind = queue.clone().filter(|other| other.id > message.id).count();
-    let state = if message.held { MessageState::Held } else { MessageState::InFlight };
-    Transit::still(message, state, (behind + 1) as f64 / (queue.count() + 1) as f64)
-}
-
-/// Places a lost message. One that was lost when sent still travels at the usual speed to the point
-/// where its loss is drawn.
-fn lost<'m>(loss: &'m RecentLoss, traffic: &Traffic) -> Transit<'m> {
-    let (message, state) = (&loss.message, MessageState::Lost(loss.reason));
-    if traffic.now_ms.is_none() || message.held {
-        return Transit::still(message, state, 1.0);
-    }
-    if loss.at_ms > message.sent_ms {
-        let lost_after = Some(Schedule::of_flight(message).progress(loss.at_ms as f64));
-        return Transit { lost_after, ..Transit::still(message, state, 1.0) };
-    }
-    let duration_ms = (traffic.mean_delay_ms / 2).max(1);
-    Transit::timed(message, state, Schedule { start_ms: loss.at_ms, duration_ms }, traffic)
-}
-
 /// Iterates over the messages to which something has happened in a step.
 pub(crate) fn affected_messages(events: &[Event]) -> impl Iterator<Item = &MessageView> {
     events.iter().filter_map(narration::message_of)
 }
 
 /// Returns the selected message while it is in flight or part of the step.
-pub(crate) fn selected_message<'m>(context: &'m DiagramContext) -> Option<&'m MessageView> {
+pub(crate) fn selected_message<'m>(context: &'m Context) -> Option<&'m MessageView> {
     let mut messages = context.run.messages.iter().chain(affected_messages(context.run.events));
     messages.find(|message| Some(message.id.0) == context.selection.message)
 }
 
 /// Returns the ID of the selected message, or else of the one that the question, the headline or
 /// the card is about.
-fn narrated_message(context: &DiagramContext) -> Option<u64> {
+fn narrated_message(context: &Context) -> Option<u64> {
     let run = &context.run;
-    let asked = run.messages.iter().find(|it| Some(it.id.0) == context.lesson.asked_message);
+    let asked = run.messages.iter().find(|it| Some(it.id.0) == context.deciding_message);
     let chosen = selected_message(context).or(asked);
     if chosen.is_none() && context.narrated.is_leading {
         return context.narrated.message.map(|id| id.0);
@@ -358,7 +147,7 @@ fn narrated_message(context: &DiagramContext) -> Option<u64> {
 /// Returns whether a message deserves the label. Any message does if the headline is about this
 /// step. Otherwise a heartbeat does not, nor does a message that was delivered without effect just
 /// before a card or a script's mark.
-fn is_notable(context: &DiagramContext, message: &MessageView) -> bool {
+fn is_notable(context: &Context, message: &MessageView) -> bool {
     let mut deliveries = context.run.deliveries.iter().filter(|it| it.message.id == message.id);
     let is_leftover = context.run.evidence.is_summary
         && deliveries.any(|it| matches!(it.effect, None | Some(Effect::NothingNew)));

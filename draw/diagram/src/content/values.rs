@@ -1,11 +1,12 @@
 //! A log's four values: `Storage`, `unstable`, `committed` and `applied`. The Paper view has only
 //! the last two, as `commitIndex` and `lastApplied`.
-use super::context::DiagramContext;
+use super::context::Context;
 use super::index_set::Span;
-use super::inspected::Target;
 use super::labels;
+use super::labels::index_names;
 use super::meaning::{Meaning, Named};
-use super::subject::Layer;
+use crate::request::inspected::Target;
+use crate::request::look::Layer;
 use causes::why::{Variable, Watch};
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{HostStage, NodeView, StorageView};
@@ -29,7 +30,7 @@ pub(crate) struct Value {
 
 impl Value {
     /// Creates a value of `node` whose causes the Why panel can find.
-    pub(super) fn with_causes(context: &DiagramContext, node: NodeId, variable: Variable) -> Self {
+    pub(super) fn with_causes(context: &Context, node: NodeId, variable: Variable) -> Self {
         let view = context.run.nodes.iter().find(|it| it.id == node);
         let definition =
             Meaning::of(variable, view).text(context.locale, depth_of(context, variable));
@@ -37,21 +38,21 @@ impl Value {
     }
 
     /// Creates a value in the lane of `node` that the Why panel only defines.
-    pub(super) fn without_causes(context: &DiagramContext, node: NodeId, meaning: Meaning) -> Self {
+    pub(super) fn without_causes(context: &Context, node: NodeId, meaning: Meaning) -> Self {
         Value {
             named: context.selection.offers_why.then_some(Named { node, meaning }),
-            definition: meaning.text(context.locale, context.depth),
+            definition: meaning.text(context.locale, context.look.depth),
             ..Value::default()
         }
     }
 }
 
 /// Returns the view whose name a lane uses for a variable.
-fn depth_of(context: &DiagramContext, variable: Variable) -> Depth {
+fn depth_of(context: &Context, variable: Variable) -> Depth {
     match variable {
         Variable::Committed | Variable::LastApplied if !has_etcd_values(context) => Depth::Paper,
         Variable::Committed | Variable::Applied => Depth::Etcd,
-        _ => context.depth,
+        _ => context.look.depth,
     }
 }
 
@@ -73,23 +74,15 @@ pub(crate) struct Values {
     pub dashed_bars: [Option<(Index, Key)>; 2],
 }
 
-/// Returns the names of the commit index and of the applied index in a view.
-pub(crate) fn index_names(depth: Depth) -> [&'static str; 2] {
-    match depth {
-        Depth::Etcd => ["committed", "applied"],
-        Depth::Paper => ["commitIndex", "lastApplied"],
-    }
-}
-
 impl Values {
-    pub(super) fn new(context: &DiagramContext, node: &NodeView) -> Self {
+    pub(super) fn new(context: &Context, node: &NodeView) -> Self {
         let log = &node.log;
         let depth = if has_etcd_values(context) { Depth::Etcd } else { Depth::Paper };
         let changes = Changes::new(context, node);
         let value = |text, target, has_changed, explained: Value| Value {
             text,
             is_lit: context.is_lit(node.id, target, has_changed),
-            is_inspected: context.selection.inspected.has(node.id, target),
+            is_inspected: context.inspected.has(node.id, target),
             ..explained
         };
         let with_causes = |variable| Value::with_causes(context, node.id, variable);
@@ -113,18 +106,20 @@ impl Values {
         }
         let [committed, applied] = index_names(depth);
         // etcd persists the commit index, but in the paper it is lost in a crash.
-        if context.lesson.disclosure.shows(Layer::Committed) && (node.up || depth == Depth::Etcd) {
+        if context.shows(Layer::Committed) && (node.up || depth == Depth::Etcd) {
             let (text, variable) = (format!("{committed} {}", log.committed), Variable::Committed);
             values.words[2] =
                 Some(value(text, Target::Committed, changes.committed, with_causes(variable)));
             values.committed_bar = log.committed;
             if !node.up {
                 values.on_disk = Some(context.text(keys::PICTURE_VALUE_ON_DISK));
-            } else if context.lesson.is_open && context.subject.layers.has(Layer::Committed) {
+            } else if context.details.has_unknown_commits
+                && context.subject.layers.has(Layer::Committed)
+            {
                 values.dashed_bars[0] = unknowingly_committed(context, node);
             }
         }
-        if context.lesson.disclosure.shows(Layer::Applied) && node.up {
+        if context.shows(Layer::Applied) && node.up {
             let (index, variable) = match depth {
                 Depth::Etcd => (log.applied, Variable::Applied),
                 Depth::Paper => (log.machine, Variable::LastApplied),
@@ -133,7 +128,7 @@ impl Values {
             values.words[3] =
                 Some(value(text, Target::Applied, changes.applied, with_causes(variable)));
             values.applied_bar = index;
-            if index < log.machine && context.lesson.disclosure.forecasts {
+            if index < log.machine && context.disclosure.forecasts {
                 values.dashed_bars[1] = Some((log.machine, keys::PICTURE_RAIL_UNREPORTED));
             }
         }
@@ -142,7 +137,7 @@ impl Values {
 
     /// Returns the values for an opened lane. Its row shows what `unstable` contains, so the text
     /// gives the `offset` instead.
-    pub(super) fn with_offset(context: &DiagramContext, node: &NodeView) -> Self {
+    pub(super) fn with_offset(context: &Context, node: &NodeView) -> Self {
         let mut values = Values::new(context, node);
         values.details[1] = vec![format!("unstable, offset {}", node.log.unstable_offset)];
         values
@@ -150,10 +145,10 @@ impl Values {
 
     /// Returns the values for the opened lane of a node that is down. `Storage` and `unstable` are
     /// empty, because they were in memory, and the WAL's row shows what remains.
-    pub(super) fn of_lost_memory(context: &DiagramContext, node: NodeId) -> Self {
+    pub(super) fn of_lost_memory(context: &Context, node: NodeId) -> Self {
         let none = context.text(keys::PICTURE_VALUE_EMPTY);
         let value = |meaning: Meaning| {
-            let text = format!("{} {none}", meaning.name(context.depth));
+            let text = format!("{} {none}", meaning.name(context.look.depth));
             Some(Value { text, ..Value::without_causes(context, node, meaning) })
         };
         let words = [value(Meaning::Storage), value(Meaning::Unstable), None, None];
@@ -163,7 +158,7 @@ impl Values {
 
 /// Returns the end and the tooltip of the dashed commit bar. The etcd view calls an entry
 /// "committed" only once some node's `committed` has reached it.
-fn unknowingly_committed(context: &DiagramContext, node: &NodeView) -> Option<(Index, Key)> {
+fn unknowingly_committed(context: &Context, node: &NodeView) -> Option<(Index, Key)> {
     match context.last_unknowingly_committed_index(node) {
         0 => None,
         index if context.is_etcd_view() && index > context.run.entries.committed() => {
@@ -173,20 +168,19 @@ fn unknowingly_committed(context: &DiagramContext, node: &NodeView) -> Option<(I
     }
 }
 
-/// Returns whether the lanes show etcd's four values. A card that uses the etcd view only to show
-/// an inspector field keeps the paper's two, unless it is about `Storage` or `unstable`.
-pub(super) fn has_etcd_values(context: &DiagramContext) -> bool {
-    if !context.lesson.is_for_field {
+/// Returns whether the lanes show etcd's four values. Otherwise they have the paper's two.
+pub(super) fn has_etcd_values(context: &Context) -> bool {
+    if !context.details.keeps_paper_values {
         return context.is_etcd_view();
     }
-    let mut named = context.lesson.named.0.iter();
+    let mut named = context.highlights.named.0.iter();
     named.any(|(_, it)| matches!(it, Target::Storage | Target::Unstable))
-        || context.run.nodes.iter().any(|node| super::places::is_opened(context, node))
+        || context.run.nodes.iter().any(|node| context.is_opened(node))
 }
 
 /// Returns the short text for `Storage`, which always fits, and any longer alternatives.
 fn storage_text(
-    context: &DiagramContext,
+    context: &Context,
     node: &NodeView,
     storage: &StorageView,
 ) -> (String, Vec<String>) {
@@ -206,7 +200,7 @@ fn storage_text(
 }
 
 /// Like [`storage_text`], for `unstable`.
-fn unstable_text(context: &DiagramContext, node: &NodeView) -> (String, Vec<String>) {
+fn unstable_text(context: &Context, node: &NodeView) -> (String, Vec<String>) {
     let (first, last) = (node.log.unstable_offset.max(node.log.first), node.log.last);
     let entries = (first <= last).then_some((first, last));
     if context.run.has_unstable_snapshot(node) {
@@ -222,7 +216,7 @@ fn unstable_text(context: &DiagramContext, node: &NodeView) -> (String, Vec<Stri
 /// Returns the short and the longer texts for `Storage` or `unstable` if it contains the snapshot
 /// at `index`, and possibly some entries after it.
 fn snapshot_text(
-    context: &DiagramContext,
+    context: &Context,
     name: &str,
     index: Index,
     entries: Option<Span>,
@@ -248,7 +242,7 @@ struct Changes {
 }
 
 impl Changes {
-    fn new(context: &DiagramContext, node: &NodeView) -> Self {
+    fn new(context: &Context, node: &NodeView) -> Self {
         let mut changes = Changes::default();
         if let Some((_, before)) = context.run.logs_before.iter().find(|(id, _)| *id == node.id) {
             changes.unstable = before.unstable_offset != node.log.unstable_offset;

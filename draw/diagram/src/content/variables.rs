@@ -1,8 +1,6 @@
 //! The variables of a call. An argument or a local that is a log index is a caret at its column,
 //! and a slice of entries is a strip above the log.
-use super::context::DiagramContext;
 use super::demand::VariableRows;
-use super::entries::Entry;
 use super::index_set::Span;
 use causes::calls::{AtCall, Calls, FunctionText, Reach, is_method_of_progress};
 use cluster::view::{EntryView, MessageText};
@@ -18,7 +16,7 @@ const CARETS_PER_LINE: usize = 2;
 
 /// The variables that have a value so far, in the order of their declarations.
 #[derive(Clone)]
-pub struct Variables {
+pub(crate) struct Variables {
     /// The node whose log they refer to.
     pub(crate) node: NodeId,
     pub(crate) carets: Vec<Caret>,
@@ -42,7 +40,7 @@ pub(crate) struct Caret {
 pub(crate) struct Slice {
     pub name: &'static str,
     pub span: Span,
-    entries: Vec<EntryView>,
+    pub entries: Vec<EntryView>,
 }
 
 impl Variables {
@@ -76,13 +74,6 @@ impl Variables {
             variables.carets.push(Caret { index: span.0, label, is_new });
         }
         Some(variables)
-    }
-}
-
-impl Slice {
-    pub(super) fn entry(&self, context: &DiagramContext, node: NodeId, at: Index) -> Option<Entry> {
-        let view = self.entries.iter().find(|entry| entry.index == at)?;
-        Some(Entry::plain(context, node, view))
     }
 }
 

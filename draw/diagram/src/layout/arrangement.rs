@@ -2,7 +2,7 @@
 use super::geometry::PaneSize;
 use super::scale::Scale;
 use crate::content::demand::Demand;
-use crate::content::policy::Policy;
+use crate::content::rules::Rules;
 use sorting::SortWithKey;
 
 /// The minimum pane width for tall and medium lanes in free play, before scaling.
@@ -11,7 +11,7 @@ const MIN_COLUMN_WIDTH: i32 = 620;
 const MIN_LOW_WIDTH: i32 = 520;
 /// Below this width, a card has no room for five entries between a side panel and the text of a low
 /// lane in the etcd view.
-const MIN_WIDE_CARD_WIDTH: i32 = 640;
+const MIN_WIDE_TIGHT_WIDTH: i32 = 640;
 /// Flat cells widen in steps of this size, so commands of similar length do not move the columns.
 const WIDENING_STEP: i32 = 15;
 /// The extra width of a flat cell on a wide card, so that the command does not touch its edges.
@@ -75,7 +75,7 @@ pub struct Arrangement {
 }
 
 /// The kind of a pane decides which arrangements are tried. It depends only on the pane's width and
-/// on whether the picture is a card, so adding nodes cannot change it.
+/// on whether the picture is tight, so adding nodes cannot change it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum PaneKind {
     /// Free play with room for a side panel.
@@ -86,22 +86,22 @@ pub(super) enum PaneKind {
     TightColumn,
     /// Free play in a width that has no room for a low lane.
     Phone,
-    WideCard,
+    WideTight,
     /// A card in a wide pane, but at a scale that leaves little width, as on a slide.
-    EnlargedCard,
-    NarrowCard,
+    EnlargedTight,
+    NarrowTight,
 }
 
 impl PaneKind {
-    pub(super) fn new(policy: Policy, size: PaneSize, scale: Scale) -> Self {
-        match (policy, scale.undo(size.width)) {
-            (Policy::Figure, ..MIN_WIDE_CARD_WIDTH) => NarrowCard,
-            (Policy::Figure, _) => WideCard,
-            (Policy::Card, _) if !size.is_wide() => NarrowCard,
-            (Policy::Card, ..MIN_WIDE_CARD_WIDTH) => EnlargedCard,
-            (Policy::Card, _) => WideCard,
-            (_, ..MIN_LOW_WIDTH) => Phone,
-            (_, MIN_LOW_WIDTH..MIN_COLUMN_WIDTH) => TightColumn,
+    pub(super) fn new(rules: Rules, size: PaneSize, scale: Scale) -> Self {
+        match scale.undo(size.width) {
+            ..MIN_WIDE_TIGHT_WIDTH if rules.keeps_own_size => NarrowTight,
+            _ if rules.keeps_own_size => WideTight,
+            _ if rules.is_tight && !size.is_wide() => NarrowTight,
+            ..MIN_WIDE_TIGHT_WIDTH if rules.is_tight => EnlargedTight,
+            _ if rules.is_tight => WideTight,
+            ..MIN_LOW_WIDTH => Phone,
+            MIN_LOW_WIDTH..MIN_COLUMN_WIDTH => TightColumn,
             _ if size.is_wide() => Page,
             _ => Column,
         }
@@ -116,13 +116,13 @@ impl PaneKind {
 
 use CellSize::{Flat, Full, Slim, Small};
 use LaneForm::{Low, Medium, Narrow, Tall};
-use PaneKind::{Column, EnlargedCard, NarrowCard, Page, Phone, TightColumn, WideCard};
+use PaneKind::{Column, EnlargedTight, NarrowTight, Page, Phone, TightColumn, WideTight};
 
-const WIDE: &[PaneKind] = &[Page, Column, WideCard, EnlargedCard];
+const WIDE: &[PaneKind] = &[Page, Column, WideTight, EnlargedTight];
 /// The wide panes of free play. Cards need fewer space-saving forms, because they omit unused rows.
 const WIDE_PLAY: &[PaneKind] = &[Page, Column];
 const NARROW_PLAY: &[PaneKind] = &[TightColumn, Phone];
-const NARROW_CARDS: &[PaneKind] = &[EnlargedCard, NarrowCard];
+const NARROW_CARDS: &[PaneKind] = &[EnlargedTight, NarrowTight];
 
 /// Each combination of lane form and cell size, best first, with the kinds of pane that can use it.
 const FORMS: &[(Arrangement, &[PaneKind])] = &[
@@ -142,7 +142,7 @@ const FORMS: &[(Arrangement, &[PaneKind])] = &[
     (form(Narrow, Flat).with_deleted().or_scrolling(), NARROW_CARDS),
     (form(Narrow, Small).with_deleted().or_scrolling(), NARROW_CARDS),
     (form(Narrow, Slim).with_deleted().or_scrolling(), NARROW_CARDS),
-    (form(Tall, Slim).with_deleted(), &[EnlargedCard]),
+    (form(Tall, Slim).with_deleted(), &[EnlargedTight]),
     (form(Narrow, Full), NARROW_PLAY),
     (form(Narrow, Flat).or_scrolling(), &[Phone]),
     (form(Narrow, Small).or_scrolling(), &[Phone]),
@@ -197,7 +197,7 @@ impl Arrangement {
 pub(super) fn candidates(pane: PaneKind, demand: &Demand) -> Vec<Arrangement> {
     let excess = demand.log.widest_command - FLAT_COMMAND_WIDTH;
     let needed = if excess > 0 { (excess / WIDENING_STEP + 1) * WIDENING_STEP } else { 0 };
-    let padding = if matches!(pane, WideCard | EnlargedCard) { CARD_PADDING } else { 0 };
+    let padding = if matches!(pane, WideTight | EnlargedTight) { CARD_PADDING } else { 0 };
     let mut widenings = vec![needed + padding, needed, 0];
     widenings.dedup();
     let largest = if demand.log.hides_commands {
@@ -212,7 +212,7 @@ pub(super) fn candidates(pane: PaneKind, demand: &Demand) -> Vec<Arrangement> {
         for &(form, panes) in FORMS {
             let can_fold = folding == Folding::Usual || form.cell == Small;
             // An opened lane has no bottom row, so `Tall` would only repeat `Medium`.
-            let is_repeated = demand.is_storage && form.lane == Tall;
+            let is_repeated = demand.rules.is_storage && form.lane == Tall;
             if !can_fold || is_repeated || form.cell > largest || !panes.contains(&pane) {
                 continue;
             }

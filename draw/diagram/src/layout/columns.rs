@@ -3,7 +3,6 @@ use super::arrangement::{Arrangement, CellSize};
 use super::words::ARROW_ROOM;
 use crate::content::demand::{Demand, Digits, LogDemand};
 use crate::content::index_set::{IndexSet, Span};
-use crate::content::policy::Policy;
 use font::DIGIT_WIDTH;
 use raft_core::Index;
 use sorting::SortWithKey;
@@ -82,17 +81,16 @@ impl Columns {
         (x, end): (i32, i32),
     ) -> Self {
         let mut fold_pitch = 2 * demand.digits.index as i32 * DIGIT_WIDTH + FOLD_PADDING;
-        if demand.policy == Policy::SteadyWrites {
+        if demand.rules.passes_entries {
             let columns_per_fold = ((fold_pitch + cell.pitch / 2) / cell.pitch).max(1);
             let pitch = cell.pitch.max((fold_pitch + columns_per_fold - 1) / columns_per_fold);
             cell = Cell { width: cell.width + pitch - cell.pitch, pitch, ..cell };
             fold_pitch = columns_per_fold * pitch;
         }
-        let fold_growth = match demand.policy {
-            Policy::FreePlay | Policy::Repair => {
-                ((end - x) / cell.pitch / 2).clamp(FOLD_GROWTH.0, FOLD_GROWTH.1)
-            }
-            Policy::SteadyWrites | Policy::Goal { .. } | Policy::Card | Policy::Figure => 1,
+        let fold_growth = if demand.rules.grows_folds {
+            ((end - x) / cell.pitch / 2).clamp(FOLD_GROWTH.0, FOLD_GROWTH.1)
+        } else {
+            1
         };
         let mut columns = Columns {
             cell,
@@ -107,11 +105,8 @@ impl Columns {
             arrow_room: arrow_room(demand, end - x),
         };
         // A repair keeps room for a fold of the entries that are appended before it ends.
-        let last_width = if demand.policy == Policy::Repair {
-            fold_pitch + END_MARGIN
-        } else {
-            columns.last_width()
-        };
+        let last_width =
+            if demand.rules.holds_repair { fold_pitch + END_MARGIN } else { columns.last_width() };
         let before_last = columns.last.saturating_sub(1).saturating_mul(cell.pitch as u64);
         let needed_end = before_last.saturating_add((x + last_width) as u64);
         let excess = columns.fold(runs, needed_end.saturating_sub(end.max(0) as u64));
@@ -252,7 +247,7 @@ impl Columns {
 /// Returns the space after the last entry, among columns of this width.
 fn arrow_room(demand: &Demand, width: i32) -> i32 {
     let has_opened_lane = demand.lanes.iter().any(|lane| lane.wal_rows > 0);
-    let is_about_moves = demand.is_storage || has_opened_lane && demand.policy == Policy::Figure;
+    let is_about_moves = demand.rules.is_storage || has_opened_lane && demand.rules.labels_moves;
     if is_about_moves && width >= LABELLED_ARROW_ROOM.1 {
         LABELLED_ARROW_ROOM.0
     } else if has_opened_lane {

@@ -2,10 +2,9 @@
 
 use super::arrangement::{Arrangement, CellSize, FOLDINGS, Folding};
 use super::columns::{Cell, Columns};
+use crate::content::boundaries::Boundaries;
 use crate::content::demand::Demand;
-use crate::content::fold_boundaries::Boundaries;
 use crate::content::index_set::{IndexSet, Span};
-use crate::content::policy::Policy;
 use raft_core::Index;
 
 /// A click on a fold shows this many of its entries, even if the log then scrolls sideways.
@@ -35,8 +34,8 @@ impl LogRoom<'_> {
     pub(super) fn columns(self, expanded: Option<Span>) -> Columns {
         let foldings = FOLDINGS.into_iter().skip_while(|it| *it != self.arrangement.folding);
         let (log, choices) = (&self.demand.log, Vec::from_iter(foldings.map(|it| self.kept(it))));
-        // The stops of a figure have the same folds, if there is room for all their boundaries.
-        let shared = (self.demand.policy == Policy::Figure)
+        // A series of pictures has the same folds, if there is room for all their boundaries.
+        let shared = (self.demand.rules.shares_columns)
             .then(|| self.first_that_fits(&choices, &log.reserved));
         let own = || self.first_that_fits(&choices, &log.boundaries);
         let usual = shared.filter(Columns::fits).unwrap_or_else(own);
@@ -105,7 +104,7 @@ impl LogRoom<'_> {
         let log = &self.demand.log;
         let keeps_command = log.keeps_commands && self.arrangement.cell.has_command();
         match folding {
-            Folding::Usual if self.demand.policy.is_card() && !keeps_command => {
+            Folding::Usual if self.demand.rules.is_tight && !keeps_command => {
                 IndexSet::of((log.compacted + 1, log.last_entry))
             }
             Folding::Usual | Folding::Settled => log.unsettled.clone(),

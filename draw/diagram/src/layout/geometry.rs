@@ -5,7 +5,7 @@
 const MIN_WIDE_WIDTH: f64 = 760.0;
 
 /// The size of a pane in CSS pixels.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct PaneSize {
     pub width: f64,
     pub height: f64,

@@ -6,7 +6,7 @@ pub(crate) use heads::HEAD_LINE;
 use super::geometry::{PaneSize, Point, Rect};
 use super::scale::Scale;
 use super::vector::Vector;
-use crate::content::context::Audience;
+use crate::request::Audience;
 use raft_core::NodeId;
 use sorting::SortWithKey;
 use std::f64::consts::{FRAC_PI_2, TAU};

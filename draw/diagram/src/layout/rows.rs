@@ -141,15 +141,15 @@ impl Rows {
         Spacing { gap, spare, above }: Spacing,
     ) -> Self {
         // In narrow free play and with a focus, the label is above the ruler.
-        let is_narrow_play = arrangement.lane == LaneForm::Narrow && !demand.policy.is_card();
-        let has_labels = !is_narrow_play && !demand.is_focused;
+        let is_narrow_play = arrangement.lane == LaneForm::Narrow && !demand.rules.is_tight;
+        let has_labels = !is_narrow_play && !demand.rules.is_focused;
         let has_label =
             |row| has_labels && demand.lanes.get(row).is_some_and(|it: &LaneDemand| it.label_above);
         let has_label_room = has_label(row);
         let margin = match (has_label_room, arrangement.lane) {
             (true, _) => LABEL_REACH.1,
             (false, LaneForm::Narrow) => NARROW_TOP_MARGIN,
-            (false, _) if demand.is_focused => NARROW_TOP_MARGIN,
+            (false, _) if demand.rules.is_focused => NARROW_TOP_MARGIN,
             (false, _) => TOP_MARGIN,
         };
         let gap_at_border = |row| {

@@ -26,22 +26,22 @@ pub(crate) struct Ruler {
 impl Ruler {
     pub(super) fn new(demand: &Demand, arrangement: Arrangement, sides: usize) -> Self {
         let mut ruler = Ruler::default();
-        let is_free_play = !demand.policy.is_card();
+        let is_steady = !demand.rules.is_tight;
         let is_narrow = arrangement.lane == LaneForm::Narrow;
-        if demand.is_focused || is_free_play && is_narrow {
+        if demand.rules.is_focused || is_steady && is_narrow {
             ruler.label = Some(ruler.add_line(LABEL_HEIGHT));
         }
         if !is_narrow {
-            let height = if demand.is_focused { LOW_INDEXES_HEIGHT } else { INDEXES_HEIGHT };
+            let height = if demand.rules.is_focused { LOW_INDEXES_HEIGHT } else { INDEXES_HEIGHT };
             ruler.indexes = ruler.add_line(height);
             ruler.key = Some(ruler.indexes);
             ruler.client = ruler.key;
             return ruler;
         }
-        if is_free_play || arrangement.cell != CellSize::Full {
+        if is_steady || arrangement.cell != CellSize::Full {
             ruler.key = Some(ruler.add_line(LINE_HEIGHT) + 1);
         }
-        if is_free_play {
+        if is_steady {
             ruler.client = ruler.key;
         } else if demand.has_client {
             ruler.client = Some(ruler.add_line(CLIENT_HEIGHT) + 1);

@@ -2,10 +2,10 @@
 use super::Layout;
 use super::arrangement::{Arrangement, LaneForm};
 use super::geometry::PaneSize;
-use crate::content::context::Audience;
 use crate::content::demand::Demand;
 use crate::content::index_set::Span;
-use crate::content::policy::Policy;
+use crate::content::rules::Rules;
+use crate::request::Audience;
 use raft_core::Index;
 
 /// Largest first. At 117%, the smallest text is 14 px.
@@ -56,7 +56,7 @@ impl Scale {
         if !size.is_wide() {
             return Scale::ONE;
         }
-        let sample = if own.policy.is_card() { own } else { &own.with_entries(SAMPLE_LOGS[0]) };
+        let sample = if own.rules.is_tight { own } else { &own.with_entries(SAMPLE_LOGS[0]) };
         let (least, _) = limits(audience, own, size);
         let is_whole = |scale: &Scale| Layout::new(sample, size, *scale, None).is_whole(sample);
         let smaller = SCALES.into_iter().filter(|it| *it < least);
@@ -78,19 +78,17 @@ impl Scale {
         if !size.is_wide() || base < least {
             return base;
         }
-        match own.policy {
-            Policy::Figure => Scale::ONE,
-            _ if own.is_storage => largest_for_storage(own, size, (base, most)),
-            Policy::Card => {
-                let limited_by = |most, card| largest_for_card(card, size, (base, most));
+        match own.rules {
+            Rules { keeps_own_size: true, .. } => Scale::ONE,
+            Rules { is_storage: true, .. } => largest_for_storage(own, size, (base, most)),
+            Rules { is_tight: true, .. } => {
+                let limited_by = |most, card| largest_for_tight(card, size, (base, most));
                 cards.iter().chain([own]).fold(most, limited_by)
             }
-            Policy::Goal { entries } => {
-                largest_for_card(&own.with_entries(entries), size, (base, most))
+            Rules { anchored_entries: Some(entries), .. } => {
+                largest_for_tight(&own.with_entries(entries), size, (base, most))
             }
-            Policy::FreePlay | Policy::SteadyWrites | Policy::Repair => {
-                largest_for_free_play(own, size, (base, most))
-            }
+            _ => largest_for_steady(own, size, (base, most)),
         }
     }
 
@@ -110,14 +108,14 @@ fn limits(audience: Audience, own: &Demand, size: PaneSize) -> (Scale, Scale) {
     let (least, most) = match (audience, size.height >= LARGE_SCREEN_HEIGHT) {
         (Audience::Desk, _) => (100, 150),
         (Audience::LargeType, _) => (117, 150),
-        (Audience::Room, false) if own.is_storage => (STORAGE_IN_ROOM, 200),
+        (Audience::Room, false) if own.rules.is_storage => (STORAGE_IN_ROOM, 200),
         (Audience::Room, false) => (if has_few_lanes { 150 } else { 117 }, 200),
         (Audience::Room, true) => (if has_few_lanes { 225 } else { 175 }, 300),
     };
     (Scale(least), Scale(most))
 }
 
-fn largest_for_free_play(own: &Demand, size: PaneSize, (base, most): (Scale, Scale)) -> Scale {
+fn largest_for_steady(own: &Demand, size: PaneSize, (base, most): (Scale, Scale)) -> Scale {
     let samples = SAMPLE_LOGS.map(|entries| own.with_entries(entries));
     let changes_nothing = |scale: &Scale| {
         samples.iter().all(|it| Look::new(it, size, *scale) == Look::new(it, size, base))
@@ -133,7 +131,7 @@ fn largest_for_storage(own: &Demand, size: PaneSize, (base, most): (Scale, Scale
     larger.find(|scale| frame(*scale) == frame(base)).unwrap_or(base)
 }
 
-fn largest_for_card(card: &Demand, size: PaneSize, (base, most): (Scale, Scale)) -> Scale {
+fn largest_for_tight(card: &Demand, size: PaneSize, (base, most): (Scale, Scale)) -> Scale {
     let mut wanted = Look::new(card, size, base);
     if base < FOLDING_SCALE && FOLDING_SCALE < most {
         wanted.folds = Look::new(card, size, FOLDING_SCALE).folds;
@@ -162,7 +160,7 @@ impl Look {
         let mut arrangement = layout.arrangement;
         // A goal may lose its optional rows in return for a larger scale, so ignore them here. The
         // etcd view is excluded because one of those rows shows the Ready line.
-        if demand.policy.is_goal() && !demand.is_etcd && !layout.is_narrow() {
+        if demand.rules.anchored_entries.is_some() && !demand.is_etcd && !layout.is_narrow() {
             (arrangement.lane, arrangement.has_deleted_row) = (LaneForm::Low, false);
         }
         Look {

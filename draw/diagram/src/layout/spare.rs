@@ -2,7 +2,6 @@
 use super::rows::{MAX_GAP, Spacing};
 use super::{Layout, SIDE_WIDTH};
 use crate::content::demand::Demand;
-use crate::content::policy::Policy;
 
 /// The extra height that the last lane gets for a count's result, before the lanes share the rest.
 const RESULT_MARGIN: i32 = 8;
@@ -20,21 +19,21 @@ impl Layout {
         let free = self.side_x() - self.columns.right(self.columns.last) - CAPTION_ROOM;
         let needed = self.sides as i32 * (ROOMY_SIDE_WIDTH - SIDE_WIDTH);
         // Narrow lanes have no width to spare, because their text extends to the side panel.
-        if demand.policy.is_card() && !self.is_narrow() && needed <= free {
+        if demand.rules.is_tight && !self.is_narrow() && needed <= free {
             self.side_width = ROOMY_SIDE_WIDTH;
         }
     }
 
     /// Gives the unused height to a card's gaps, then to its history, and then to the lanes. In
-    /// free play, the lanes get all of it. A figure takes none of it.
+    /// free play, the lanes get all of it. A picture that keeps its size takes none.
     pub(super) fn share_spare_height(&mut self, demand: &Demand, height: i32) {
-        if demand.policy == Policy::Figure {
+        if demand.rules.keeps_own_size {
             self.gap = MAX_GAP / 2;
             return self
                 .place_lanes(demand, |_| Spacing { gap: MAX_GAP / 2, ..Spacing::default() });
         }
         let limits = Vec::from_iter(self.lanes.iter().map(|lane| lane.rows.height * 3 / 2));
-        if demand.policy.is_card() && !demand.is_storage {
+        if demand.rules.is_tight && !demand.rules.is_storage {
             self.open_gaps(demand, height);
             self.grow_history(height);
         }
@@ -42,9 +41,9 @@ impl Layout {
         // The lanes keep their heights when the panel is given up.
         let side = &demand.side;
         let has_margin =
-            self.sides > 0 || side.is_given_up && (side.fills_corners || !demand.is_focused);
+            self.sides > 0 || side.is_given_up && (side.fills_corners || !demand.rules.is_focused);
         let margin = if has_margin { spare.min(RESULT_MARGIN) } else { 0 };
-        let shares = if demand.is_focused && demand.fills_height {
+        let shares = if demand.rules.is_focused && demand.fills_height {
             focused_shares(demand, spare - margin)
         } else if demand.fills_height {
             vec![(spare - margin) / limits.len().max(1) as i32; limits.len()]

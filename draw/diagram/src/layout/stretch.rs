@@ -4,8 +4,8 @@ use super::Layout;
 use super::arrangement::{Arrangement, CellSize, PaneKind};
 use super::geometry::PaneSize;
 use super::scale::{MAX_LARGE_LANES, Scale};
-use crate::content::context::Audience;
 use crate::content::demand::Demand;
+use crate::request::Audience;
 
 /// The picture of a lecture's step shrinks by this many percent at a time.
 const SHRINKING_STEP: usize = 5;
@@ -112,7 +112,7 @@ impl Pane {
         let scales = (Scale::ONE.0..=most.0).rev().step_by(SHRINKING_STEP).map(Scale);
         let with_side = scales
             .chain([Scale::ONE])
-            .filter(|it| PaneKind::new(own.policy, self.size, *it) == PaneKind::Page);
+            .filter(|it| PaneKind::new(own.rules, self.size, *it) == PaneKind::Page);
         let layouts = with_side.map(|scale| Layout::new(own, self.size, scale, None));
         let mut whole = None;
         for layout in layouts.filter(|layout| layout.is_whole(own)) {

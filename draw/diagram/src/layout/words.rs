@@ -136,7 +136,7 @@ impl Words {
             return Words::narrow(demand, &widths, end);
         }
         let has_many_routes = demand.lanes.len() > 3;
-        let is_low_play = arrangement.lane == LaneForm::Low && !demand.policy.is_card();
+        let is_low_play = arrangement.lane == LaneForm::Low && !demand.rules.is_tight;
         let gutter = match (room.pane.is_column(), has_many_routes) {
             _ if !demand.has_gutter => 4,
             (true, false) => 24,
@@ -146,7 +146,7 @@ impl Words {
             (false, _) => 38,
         };
         Some(match arrangement.lane {
-            form if demand.is_storage => Words::boxed(&widths, gutter, form),
+            form if demand.rules.is_storage => Words::boxed(&widths, gutter, form),
             LaneForm::Tall | LaneForm::Medium => {
                 Words::tall(demand, &widths, gutter, arrangement.cell)
             }
@@ -161,7 +161,7 @@ impl Words {
         let values_width = widths.values.into_iter().max().unwrap_or(0);
         let values_x = match cell {
             _ if is_compact => head_x + 32 + widths.term_extra,
-            CellSize::Full if demand.has_etcd_values && demand.policy.is_card() => {
+            CellSize::Full if demand.has_etcd_values && demand.rules.is_tight => {
                 head_x + STATUS_WIDTH + 2 * WORD_GAP + widths.term_extra
             }
             CellSize::Full => head_x + STATUS_WIDTH + widths.term_extra,
@@ -225,7 +225,7 @@ impl Words {
         } else {
             // The Paper view has only one column of values. The second column's width is kept if
             // the ruler needs it for the client.
-            let has_client = !demand.policy.is_card() || demand.has_client;
+            let has_client = !demand.rules.is_tight || demand.has_client;
             let has_room = pane_width >= MIN_WIDTH_FOR_CLIENT;
             let x = if has_client && has_room { first + ETCD_VALUES[0] } else { first };
             ([0, 0, 0, 1].map(|line| (x, line)), x + committed.max(applied))
@@ -277,8 +277,8 @@ impl Words {
             let bare = |width: i32| width - KEY_WIDTH + 2;
             let dense_x = end - bare(first) - bare(second);
             // A goal keeps all words of a `Progress`, because its text can name any of them.
-            let is_free_play = !demand.policy.is_card() && !demand.policy.is_goal();
-            let is_crowded = is_free_play && !demand.has_few_full_lanes();
+            let is_steady = !demand.rules.is_tight && demand.rules.anchored_entries.is_none();
+            let is_crowded = is_steady && !demand.has_few_full_lanes();
             words.is_dense = is_crowded && !words.has_keys && role_end <= dense_x;
             words.values = if words.is_dense {
                 let x = dense_x + bare(first);
@@ -289,14 +289,14 @@ impl Words {
             } else {
                 let mut widths = widths.values.map(bare);
                 // A focus has the height for a second line, which must not appear in mid-run.
-                let has_spare_height = demand.is_focused && !demand.is_storage;
+                let has_spare_height = demand.rules.is_focused && !demand.rules.is_storage;
                 if is_tight && demand.digits.first_index == 1 && !has_spare_height {
                     widths[0] -= DIGIT_WIDTH + EDGE_ROOM;
                     widths[3] -= WORD_GAP - EDGE_ROOM;
                 }
                 Slots::flowing(widths, gutter + 3, end)
             };
-            words.is_dense |= demand.is_storage;
+            words.is_dense |= demand.rules.is_storage;
             let saved = if words.has_keys { 0 } else { KEY_WIDTH - 2 };
             let widths = [bare(storage), 0, committed - saved, applied - saved];
             words.opened_values = Slots::flowing(widths, gutter + 3, end - ARROW_ROOM);

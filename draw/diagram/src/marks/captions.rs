@@ -113,7 +113,7 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
     for caption in others.into_iter().filter(|it| is_needed(placed, it)) {
         draw_caption(canvas, placed, caption);
     }
-    if placed.picture.is_card() {
+    if placed.picture.is_tight() {
         draw_displaced(canvas, placed);
     }
 }
@@ -150,7 +150,7 @@ fn draw_displaced(canvas: &mut Canvas, placed: Placed) {
         add_ready(canvas, placed, anywhere(canvas, placed, &lane.ready, Font::PLAIN, range));
     }
     if let (0, Some(Panel::Timers(timers))) = (placed.layout.sides, picture.side.first())
-        && !picture.is_figure()
+        && picture.moves_timers_into_lanes()
     {
         side::draw_timer_in_lane(canvas, placed, timers);
     }
@@ -209,7 +209,7 @@ fn draw_caption(canvas: &mut Canvas, placed: Placed, caption: &Caption) {
         Some(span) if placed.picture.is_narrated_command(caption.anchor) => {
             at_entries(canvas, placed, caption, span).or_else(anywhere)
         }
-        Some(span) if !placed.picture.is_card() => at_entries(canvas, placed, caption, span),
+        Some(span) if !placed.picture.is_tight() => at_entries(canvas, placed, caption, span),
         _ => anywhere(),
     };
     if let Some(text) = moved

@@ -10,7 +10,7 @@ use super::side::{CHECK_RADIUS, with_timer_bar};
 use super::strip::CARETS;
 use super::symbol::Symbol;
 use super::vm::Drawing;
-use crate::content::context::DiagramContext;
+use crate::content::context::Context;
 use crate::content::entries::Entry;
 use crate::content::legend::{Topic, topics};
 use crate::content::message_look::{MarkerKind, MessageStyle};
@@ -19,6 +19,7 @@ use crate::content::style::Tone;
 use crate::layout::arrangement::CellSize;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::scale::Scale;
+use crate::request::Request;
 use font::Font;
 
 /// The size of a sample.
@@ -29,14 +30,14 @@ const CENTRE: Point = Point::new(18, 13);
 pub type LegendItems = Vec<(Drawing, String)>;
 
 /// Returns a legend item for every mark that the diagram can show in this run and view.
-pub fn all(context: &DiagramContext) -> LegendItems {
+pub fn all(request: &Request) -> LegendItems {
     let drawing = |topic| Drawing {
         width: AREA.width,
         height: AREA.height,
         scale: Scale::ONE,
         groups: vec![sample(topic)],
     };
-    topics(context).into_iter().map(|(topic, text)| (drawing(topic), text)).collect()
+    topics(&Context::new(request)).into_iter().map(|(topic, text)| (drawing(topic), text)).collect()
 }
 
 fn sample(topic: Topic) -> Group {

@@ -42,7 +42,10 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
 /// On a card, writes that a log is empty, because a blank lane would not look like a log.
 pub(super) fn draw_emptiness(canvas: &mut Canvas, placed: Placed) {
     let (picture, lane, columns) = (placed.picture, placed.lane, &placed.layout.columns);
-    if !picture.is_card() || lane.log.1 > 0 || lane.places.is_some() || placed.rows.cell_height == 0
+    if !picture.is_tight()
+        || lane.log.1 > 0
+        || lane.places.is_some()
+        || placed.rows.cell_height == 0
     {
         return;
     }

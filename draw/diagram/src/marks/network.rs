@@ -15,12 +15,12 @@ pub use stage::{Frame, Spot, Stage};
 
 use super::mark::{Group, Role};
 use super::vm::{AnimationTiming, Drawing};
-use crate::content::context::Audience;
 use crate::content::network::Network;
 use crate::content::network::movement::Movement;
 use crate::layout::geometry::{PaneSize, Point, Rect};
 use crate::layout::ring::{self, Ring};
 use crate::layout::scale::Scale;
+use crate::request::Audience;
 use std::rc::Rc;
 
 /// How far the shade of a side extends beyond its nodes.

@@ -2,7 +2,6 @@
 use super::canvas::Canvas;
 use super::mark::{Group, Role, Target, Text, ink};
 use super::{client, count_line, side, traffic};
-use crate::content::highlights::LessonHighlight;
 use crate::content::labels;
 use crate::content::picture::Picture;
 use crate::content::side::Panel;
@@ -10,6 +9,7 @@ use crate::layout::Layout;
 use crate::layout::arrangement::CellSize;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::words::STRIP_GAP;
+use crate::request::highlights::Highlight;
 use font::{DIGIT_WIDTH, Font};
 use i18n::{args, keys};
 use raft_core::Index;
@@ -96,7 +96,7 @@ fn draw_indexes(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
             group = group.target(Some(Target::Answer(index))).rect("hit-area", area, 4);
         }
         canvas.add(match answer {
-            Some(LessonHighlight::Incorrect) => group.text("ink-bad is-wrong", text),
+            Some(Highlight::Incorrect) => group.text("ink-bad is-wrong", text),
             Some(_) => group.lit_text(text),
             None => group.text(ink::FAINT, text),
         });

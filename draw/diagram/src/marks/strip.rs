@@ -221,7 +221,7 @@ pub(super) fn draw_owner(canvas: &mut Canvas, placed: Placed) {
     let end_of_head = Point::new(placed.layout.side_x() - STRIP_PADDING, placed.rows.role);
     let text = match strip.owner {
         Some(at) => Text::start(&progress.owner, Font::PLAIN, at),
-        None if placed.is_narrow() && placed.picture.is_card() => {
+        None if placed.is_narrow() && placed.picture.is_tight() => {
             Text::end(&progress.owner, Font::PLAIN, end_of_head)
         }
         None => return,

@@ -5,7 +5,7 @@ use super::log;
 use super::mark::{Group, Role, Shape, Target, Text, ink};
 use super::placed::Placed;
 use super::symbol::Symbol;
-use crate::content::thin::Thin;
+use crate::content::lane::Thin;
 use crate::layout::geometry::Point;
 use font::Font;
 

@@ -2,11 +2,13 @@
 use super::canvas::Canvas;
 use super::mark::{Group, Role, Shape, Target, Text};
 use super::symbol::Symbol;
+use crate::content::context::traffic::MessageState;
+use crate::content::context::traffic::Schedule;
+use crate::content::context::traffic::Transit;
 use crate::content::message_label::MessageLabel;
 use crate::content::message_look::{MarkerKind, MessageLook, MessageStyle};
 use crate::content::picture::Picture;
 use crate::content::style::Hue;
-use crate::content::transit::{MessageState, Schedule, Transit};
 use crate::layout::Layout;
 use crate::layout::curve::Track;
 use crate::layout::geometry::{Point, Rect};

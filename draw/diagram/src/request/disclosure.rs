@@ -1,47 +1,25 @@
-//! What a lesson or a question hides, both in the picture and in the text for screen readers.
-use super::subject::{Layer, Layers};
+//! Which answers a picture may reveal, both in its marks and in its text for screen readers.
 
-/// Where the learner is in a lesson's question or in Predict.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Quiz {
-    /// Nothing is asked.
-    #[default]
-    None,
-    /// A lesson's question waits for its answer.
-    LessonAsks,
-    /// Predict is on but has no open question. It might ask about the next decision.
-    PredictWatches,
-    PredictAsks,
-    PredictExplains,
-}
-
-/// What a picture may show.
+/// What a picture may show while a question is open, or could come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Disclosure {
     /// Whether to show totals, causes, and the colours for right and wrong.
-    pub(crate) verdicts: bool,
+    pub verdicts: bool,
     /// Whether to show facts that no node knows yet, and decisions that no node has made yet.
-    pub(crate) forecasts: bool,
+    pub forecasts: bool,
     /// Whether to show the total of a count that is still undecided.
-    pub(crate) open_totals: bool,
-    /// Whether to show what remains from earlier steps, such as an old hint. In Predict, that would
-    /// look like the answer.
-    pub(crate) leftovers: bool,
-    layers: Layers,
+    pub open_totals: bool,
+    /// Whether to show what remains from earlier steps, such as an old hint, which could look like
+    /// the answer.
+    pub leftovers: bool,
 }
 
 impl Disclosure {
-    pub fn new(quiz: Quiz, layers: Layers) -> Self {
-        Disclosure {
-            verdicts: !matches!(quiz, Quiz::LessonAsks | Quiz::PredictAsks),
-            forecasts: quiz == Quiz::None,
-            open_totals: matches!(quiz, Quiz::None | Quiz::PredictExplains),
-            leftovers: !matches!(quiz, Quiz::PredictAsks | Quiz::PredictExplains),
-            layers,
-        }
-    }
-
-    pub(crate) fn shows(self, layer: Layer) -> bool {
-        self.layers.has(layer)
-    }
+    /// Hides nothing.
+    pub const ALL: Self =
+        Disclosure { verdicts: true, forecasts: true, open_totals: true, leftovers: true };
+    /// Hides only what has not happened yet.
+    pub const NO_FORECASTS: Self = Disclosure { forecasts: false, open_totals: false, ..Self::ALL };
+    /// Also hides the conclusions from what has happened.
+    pub const NO_VERDICTS: Self = Disclosure { verdicts: false, ..Self::NO_FORECASTS };
 }

@@ -1,4 +1,5 @@
 //! Whether the network is drawn, and what the user is doing with it.
+use crate::layout::geometry::PaneSize;
 use raft_core::NodeId;
 
 /// How much of the logs' work the drawing of the network takes over.
@@ -16,7 +17,9 @@ pub enum NetworkShare {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct NetworkContext {
+pub struct NetworkChoices {
+    /// The size of a drawing of the network that is made together with the lanes.
+    pub beside_lanes: Option<PaneSize>,
     pub share: NetworkShare,
     /// Whether the messages of ordinary writes pass too quickly for their words.
     pub has_replication_as_dots: bool,

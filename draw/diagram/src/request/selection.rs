@@ -1,7 +1,5 @@
 //! What the user has selected or points at, and what a click can do.
-use crate::content::call::CallChanges;
-use crate::content::inspected::Inspected;
-use crate::content::variables::Variables;
+use crate::request::inspected::Inspected;
 use raft_core::{Index, NodeId};
 use std::ops::RangeInclusive;
 
@@ -19,8 +17,8 @@ pub enum Hover {
     Call(Option<usize>),
 }
 
-#[derive(Default)]
-pub struct SelectionContext {
+#[derive(Clone, Default)]
+pub struct Selection {
     /// The selected node.
     pub node: Option<NodeId>,
     /// If there are several leaders and this node is one of them, its `Progress` is shown.
@@ -32,10 +30,6 @@ pub struct SelectionContext {
     pub expanded: Option<RangeInclusive<Index>>,
     /// The entries and values that the selection in the inspector's open tab refers to.
     pub inspected: Inspected,
-    /// Set if the picture shows the state at a call, and not the one after the step.
-    pub call: Option<CallChanges>,
-    /// The variables of that call.
-    pub variables: Option<Variables>,
     /// The nodes that get a lane. `None` means all.
     pub shown_nodes: Option<Vec<NodeId>>,
     /// Whether the run accepts no input, for example because an etcd test script controls it.

@@ -72,8 +72,8 @@ fn a_rejection_has_an_arrow_over_the_skipped_entries_a_red_label_and_no_count() 
 fn a_caption_names_the_deleted_entries_if_they_have_no_row() {
     let mut run = figure_7();
     step_until_log_event(&mut run, |it| matches!(it, LogEvent::Truncated { node: 7, .. }));
-    let context = DiagramContext { depth: Depth::Paper, ..DiagramContext::of_run(&run) };
-    let vm = checked(&context, PaneSize::new(903.0, 540.0));
+    let request = in_view(&run, Depth::Paper);
+    let vm = checked(&request, PaneSize::new(903.0, 540.0));
     assert!(!vm.arrangement.has_deleted_row && vm.all(Role::DeletedCell).count() == 0);
     let captions = vm.lane(7).words(Role::Caption);
     assert!(captions.contains("old 4–11 replaced"), "{captions}");
@@ -84,20 +84,19 @@ fn a_caption_names_the_deleted_entries_if_they_have_no_row() {
 fn lettered(script: &str) -> String {
     let mut run = run_to_end(script);
     step_until_log_event(&mut run, |it| matches!(it, LogEvent::RejectHandled { .. }));
-    let mut context = DiagramContext::of_run(&run);
-    context.narrated.has_letters = true;
-    let parts = context
-        .run
+    let mut request = of_run(&run);
+    request.narrated.has_letters = true;
+    let parts = request
         .evidence
         .rejection_handled_at(run.position())
         .unwrap()
         .explanation(&sentences::speaker::Speaker::new(run.lab(), Locale::EN, Depth::Etcd));
-    let vm = checked(&context, APP);
+    let vm = checked(&request, APP);
     assert_eq!(crate::fixture::oracle::Oracle::default().faults(&run, &vm), [""; 0]);
     for (width, height) in [(903.0, 596.0), (846.0, 413.0), (640.0, 560.0), (1400.0, 900.0)] {
         for view in Depth::ALL.into_iter().flat_map(|it| [(it, Locale::EN), (it, Locale::ZH)]) {
-            (context.depth, context.locale) = view;
-            let mut letters = checked(&context, PaneSize::new(width, height)).words(Role::Letter);
+            (request.look.depth, request.locale) = view;
+            let mut letters = checked(&request, PaneSize::new(width, height)).words(Role::Letter);
             letters.sort();
             assert_eq!(
                 letters.concat(),

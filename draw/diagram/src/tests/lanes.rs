@@ -34,7 +34,7 @@ fn a_node_that_is_down_has_only_what_is_on_its_disk() {
         Caption: lost: never fsynced
     "#]]
     .assert_eq(&describe(draw(&run).lane(node)));
-    let paper = DiagramContext { depth: Depth::Paper, ..DiagramContext::of_run(&run) };
+    let paper = in_view(&run, Depth::Paper);
     assert_eq!(checked(&paper, APP).lane(node).words(Role::Value), "");
 }
 
@@ -102,11 +102,11 @@ fn shows_the_progress_of_the_selected_or_else_the_latest_leader() {
             Event::Node(NodeEvent::RoleChanged { to: raft_core::StateType::Leader, .. })
         )
     });
-    let mut context = DiagramContext::of_run(&run);
-    let latest = context.run.leaders()[0].id;
+    let mut request = of_run(&run);
+    let latest = Context::new(&request).run.leaders()[0].id;
     for (selected, shown) in [(None, latest), (Some(isolated), isolated)] {
-        context.selection.preferred_leader = selected;
-        let vm = checked(&context, APP);
+        request.selection.preferred_leader = selected;
+        let vm = checked(&request, APP);
         for follower in (1..=3).filter(|id| *id != shown) {
             assert_eq!(
                 vm.lane(follower).words(Role::Key),
@@ -119,7 +119,7 @@ fn shows_the_progress_of_the_selected_or_else_the_latest_leader() {
 #[test]
 fn the_paper_view_has_only_the_four_indexes_of_the_paper() {
     let (run, _) = cluster_with_proposal("x=1");
-    let vm = checked(&DiagramContext { depth: Depth::Paper, ..DiagramContext::of_run(&run) }, APP);
+    let vm = checked(&in_view(&run, Depth::Paper), APP);
     expect![[r#"
         Head: Follower | term 1
         Progress: matchIndex 1 | nextIndex 3*
@@ -166,7 +166,7 @@ fn a_head_names_each_fault_on_every_screen() {
     for (size, depth) in
         [APP, EMBED, PHONE].into_iter().flat_map(|it| Depth::ALL.map(|depth| (it, depth)))
     {
-        let vm = checked(&DiagramContext { depth, ..DiagramContext::of_run(&run) }, size);
+        let vm = checked(&in_view(&run, depth), size);
         let statuses = [2, 3, 4, 5].map(|id| vm.lane(id).all(Role::Head).last().unwrap().words());
         let statuses = statuses.map(|it| it.replace("cannot send to", "cut to"));
         assert_eq!(statuses, ["disk stalled", "paused", "cut to n2", "removed"]);
@@ -192,8 +192,7 @@ fn a_long_command_takes_two_lines_or_shows_its_kind() {
 fn a_client_waits_and_then_has_its_response() {
     let mut run = run_to_end("cluster nodes=3\ncampaign 1\nrun 1s\nput 1 x=1\n");
     let words = |run: &Timeline| {
-        [APP, PHONE]
-            .map(|size| checked(&DiagramContext::of_run(run), size).words(Role::Client).concat())
+        [APP, PHONE].map(|size| checked(&of_run(run), size).words(Role::Client).concat())
     };
     assert_eq!(words(&run), ["Client sent x=1: waiting", "Client sent x=1 to n1: waiting"]);
     step_until_event(&mut run, |event| matches!(event, Event::Client(_)));
@@ -215,9 +214,9 @@ fn only_the_lanes_of_the_step_are_tinted_and_only_among_more_than_three() {
 #[test]
 fn hovering_an_entry_shades_its_column() {
     let run = figure_7();
-    let mut context = DiagramContext::of_run(&run);
-    context.selection.hovered = Some(crate::context::Hover::Cell { node: 2, index: 5 });
-    let vm = checked(&context, APP);
+    let mut request = of_run(&run);
+    request.selection.hovered = Some(crate::request::selection::Hover::Cell { node: 2, index: 5 });
+    let vm = checked(&request, APP);
     let cell = first_box(vm.lane(2).all(Role::Cell).nth(4).unwrap());
     assert_eq!(vm.hovered_column.map(|it| it.centre().x), Some(cell.centre().x));
 }
@@ -226,8 +225,8 @@ fn hovering_an_entry_shades_its_column() {
 fn every_text_and_the_legend_are_complete_in_every_language() {
     let run = figure_7();
     for (locale, depth) in Locale::all().flat_map(|it| Depth::ALL.map(|depth| (it, depth))) {
-        let context = DiagramContext { locale, depth, ..DiagramContext::of_run(&run) };
-        let all = format!("{:?} {:?}", checked(&context, APP), legend::all(&context));
+        let request = Request { locale, ..in_view(&run, depth) };
+        let all = format!("{:?} {:?}", checked(&request, APP), legend::all(&request));
         assert!(!all.contains("%{") && !all.contains("picture."), "{all}");
     }
 }
@@ -235,11 +234,11 @@ fn every_text_and_the_legend_are_complete_in_every_language() {
 #[test]
 fn only_the_value_that_a_card_names_is_yellow() {
     let run = run_to_end("cluster nodes=3 clock=off\ncampaign 1\nstabilize\npropose 1 x=1\n");
-    let mut context = DiagramContext::of_run(&run);
-    let values = |context: &DiagramContext| checked(context, APP).lane(1).words(Role::Value);
-    assert_eq!(values(&context), "Storage 1–1 | unstable from 2* | committed 1 | applied 1");
-    context.lesson.named.add(1, crate::inspected::Target::Committed);
-    assert_eq!(values(&context), "Storage 1–1 | unstable from 2 | committed 1* | applied 1");
+    let mut request = of_run(&run);
+    let values = |request: &Request| checked(request, APP).lane(1).words(Role::Value);
+    assert_eq!(values(&request), "Storage 1–1 | unstable from 2* | committed 1 | applied 1");
+    request.highlights.named.add(1, crate::request::inspected::Target::Committed);
+    assert_eq!(values(&request), "Storage 1–1 | unstable from 2 | committed 1* | applied 1");
 }
 
 #[test]

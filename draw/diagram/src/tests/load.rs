@@ -12,7 +12,7 @@ fn places_of_newest_entry(script: &str) -> [Vec<i32>; 3] {
         let (mut lanes, mut places) = (BTreeSet::new(), Vec::new());
         for position in (run.named("start").unwrap()..run.len()).step_by(53) {
             run.seek(position);
-            let vm = checked(&DiagramContext::of_run(&run), size);
+            let vm = checked(&of_run(&run), size);
             lanes.insert(Vec::from_iter(vm.lanes.iter().map(|lane| lane.top)));
             let longest = run.lab().nodes().into_iter().max_by_key(|it| it.log.last).unwrap();
             let newest = vm.lane(longest.id).all(Role::Cell).find(|it| it.id == longest.log.last);
@@ -47,7 +47,7 @@ fn a_burst_after_an_election_moves_no_lane_and_the_columns_only_briefly() {
 #[test]
 fn a_state_machine_with_one_line_shows_its_newest_value() {
     let run = run_to_end("cluster nodes=7 seed=1\ncampaign 1\nrun 500ms\nload 1/s\nrun 5900ms");
-    let vm = checked(&DiagramContext::of_run(&run), PaneSize::new(860.0, 420.0));
+    let vm = checked(&of_run(&run), PaneSize::new(860.0, 420.0));
     let machines = Vec::from_iter(vm.all(Role::Machine).map(Group::words));
     assert!(machines.len() == 7 && machines.iter().all(|it| it.contains("e=1")), "{machines:?}");
 }

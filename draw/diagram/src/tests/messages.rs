@@ -4,7 +4,7 @@ use super::*;
 const LED: &str = "cluster nodes=3 clock=off\ncampaign 1\nstabilize\n";
 
 fn label(run: &Timeline, size: PaneSize) -> String {
-    checked(&DiagramContext::of_run(run), size).words(Role::MessageLabel).concat()
+    checked(&of_run(run), size).words(Role::MessageLabel).concat()
 }
 
 #[test]
@@ -77,9 +77,9 @@ fn a_link_with_its_own_delay_is_named_in_the_label() {
 fn a_card_labels_the_messages_that_it_draws() {
     let on_card = |rest: &str| {
         let run = run_to_end(&format!("{LED}{rest}"));
-        let mut context = DiagramContext::of_run(&run);
-        context.lesson.mode = crate::context::Mode::Card;
-        let vm = checked(&context, APP);
+        let mut request = of_run(&run);
+        about_subject(&mut request);
+        let vm = checked(&request, APP);
         let routes = vm.all(Role::Route).map(|it| it.marks.len()).sum::<usize>();
         (vm.words(Role::MessageLabel).concat(), routes > 0)
     };
@@ -92,7 +92,7 @@ fn a_card_labels_the_messages_that_it_draws() {
 #[test]
 fn screen_readers_get_the_fields_of_the_labelled_message_after_its_delivery() {
     let run = run_to_end(&format!("{LED}propose 1 x=1\nstabilize 1\ndeliver to=2\n"));
-    let messages = &checked(&DiagramContext::of_run(&run), APP).text.messages;
+    let messages = &checked(&of_run(&run), APP).text.messages;
     let delivered = messages.iter().find(|it| it.contains("to n2")).unwrap();
     assert!(delivered.contains("Index 1, LogTerm 1"), "{delivered}");
 }

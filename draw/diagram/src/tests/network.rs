@@ -2,11 +2,12 @@
 mod whole_pane;
 
 use super::*;
-use crate::context::{Audience, NetworkShare};
-use crate::disclosure::{Disclosure, Quiz};
 use crate::fixture::oracle;
-use crate::subject::Layers;
-use cluster::input::{LinkSettings, ReadMode, Request, Setting};
+use crate::request::Audience;
+use crate::request::disclosure::Disclosure;
+use crate::request::look::Layers;
+use crate::request::network::NetworkShare;
+use cluster::input::{LinkSettings, ReadMode, Request as ClientRequest, Setting};
 use cluster::prng::Prng;
 use narration::format::Depth;
 use raft_core::{ConfChangeSingle, ConfChangeTransition, ConfChangeType, ConfChangeV2};
@@ -35,25 +36,26 @@ fn chips(vm: &NetworkVm) -> Vec<String> {
     still(vm).all(Role::Chip).map(Group::words).collect()
 }
 
-/// Draws an English `context` in one of the panes, and returns what is false or overlaps.
-pub(super) fn faults(run: &Timeline, context: &DiagramContext) -> Vec<String> {
+/// Draws an English `request` in one of the panes, and returns what is false or overlaps.
+pub(super) fn faults(run: &Timeline, request: &Request) -> Vec<String> {
     let mut size = OTHER_PANES.get(run.position() % 6).copied().unwrap_or(TAB);
     // This is `--ring-height` of `network.css`.
-    size.height = size.height.max(30.0 * context.run.nodes.len() as f64 - 10.0);
-    let vm = network(context, size);
-    let mut faults = oracle::network::faults(run, context.depth, &vm);
+    size.height = size.height.max(30.0 * request.run.lab().nodes().len() as f64 - 10.0);
+    let vm = draw_network(request, size);
+    let mut faults = oracle::network::faults(run, request.look.depth, &vm);
     faults.extend(overlaps::faults_of_network(&vm));
-    faults.extend(narration_fault(context, &vm));
+    faults.extend(narration_fault(request, &vm));
     let located =
         |fault| format!("seed {} at {} in {size:?}: {fault}", run.lab().seed(), run.position());
     faults.into_iter().map(located).collect()
 }
 
 /// The emphasized chip must be that of the message which the log diagram labels.
-fn narration_fault(context: &DiagramContext, vm: &NetworkVm) -> Option<String> {
+fn narration_fault(request: &Request, vm: &NetworkVm) -> Option<String> {
     let emphasized =
         still(vm).all(Role::Chip).find(|it| it.has_class("chip__halo")).map(|it| it.id);
-    let picture = Picture::new(context, Bystanders::Full);
+    let resolved = Context::new(request);
+    let picture = Picture::new(&resolved, Bystanders::Full);
     let labelled = picture.label.map(|it| it.ids[0]);
     let is_same = match (emphasized, &picture.transits.iter().find(|it| it.is_narrated)) {
         (Some(chip), Some(transit)) => chip == transit.message.id.0,
@@ -71,7 +73,7 @@ fn random_link_input(rng: &mut Prng, nodes: u64) -> Input {
         2 => settings.duplication = Some(200),
         _ => settings.reorder = Some(rng.below(2) == 0),
     }
-    let get = Request::Get { key: "a".into(), mode: ReadMode::Index };
+    let get = ClientRequest::Get { key: "a".into(), mode: ReadMode::Index };
     let change = |change_type, transition| {
         let changes = vec![ConfChangeSingle { change_type, node_id: to }];
         let change = ConfChangeV2 { changes, transition, ..ConfChangeV2::default() };
@@ -119,21 +121,21 @@ fn with_random_link_faults_nothing_overlaps_and_every_mark_agrees_with_the_simul
             if run.push(input).is_err() {
                 continue;
             }
-            let mut context = DiagramContext::in_view(&run, Depth::ALL[rng.below(2) as usize]);
-            found.extend(faults(&run, &context));
+            let mut request = in_view(&run, Depth::ALL[rng.below(2) as usize]);
+            found.extend(faults(&run, &request));
 
             if rng.below(2) == 0 {
-                context.locale = Locale::ZH;
+                request.locale = Locale::ZH;
             }
-            found.extend(whole_pane::faults(&run, &mut context));
+            found.extend(whole_pane::faults(&run, &mut request));
 
-            context.audience = Audience::Room;
-            context.network.share = NetworkShare::MessagesAndCount;
-            if context.locale == Locale::EN {
-                let vm = network(&context, BESIDE_LOGS);
-                found.extend(oracle::network::faults(&run, context.depth, &vm));
+            request.audience = Audience::Room;
+            request.network.share = NetworkShare::MessagesAndCount;
+            if request.locale == Locale::EN {
+                let vm = draw_network(&request, BESIDE_LOGS);
+                found.extend(oracle::network::faults(&run, request.look.depth, &vm));
             }
-            let vm = network(&context, BESIDE_LOGS);
+            let vm = draw_network(&request, BESIDE_LOGS);
             assert!(vm.ground.scale >= Scale(150), "12 px must become 18 px");
             found.extend(overlaps::faults_of_network(&vm));
             let groups =
@@ -165,7 +167,7 @@ fn with_random_link_faults_nothing_overlaps_and_every_mark_agrees_with_the_simul
 #[test]
 fn the_oracle_rejects_the_picture_of_another_step() {
     let mut run = run_to_end("cluster nodes=3 seed=2\ncampaign 1\nrun 500ms\nput 1 x=1\nrun 15ms");
-    let vm = network(&DiagramContext::of_run(&run), TAB);
+    let vm = draw_network(&of_run(&run), TAB);
     assert_eq!(oracle::network::faults(&run, Depth::Etcd, &vm), [""; 0]);
     push_input(&mut run, Input::Network(NetworkInput::Cut { from: 3, to: 1 }));
     while run.lab().now_ms() < 530 {
@@ -181,7 +183,7 @@ fn the_oracle_rejects_the_picture_of_another_step() {
 fn every_request_of_a_broadcast_to_four_nodes_is_a_chip_from_its_start() {
     let mut run = run_to_end("cluster nodes=5 seed=3\ncampaign 1");
     step_until_event(&mut run, |it| matches!(it, Event::Network(NetworkEvent::Sent { .. })));
-    let vm = network(&DiagramContext::of_run(&run), TAB);
+    let vm = draw_network(&of_run(&run), TAB);
     assert_eq!(chips(&vm), ["vote?"; 4]);
     assert!(still(&vm).all(Role::Chip).all(|it| it.hue == Some(1)));
 }
@@ -192,9 +194,9 @@ fn two_requests_that_meet_on_a_slanted_link_are_both_chips() {
         "cluster nodes=4 clock=off\ncampaign 1\ncampaign 2\nstage 1 5\nstage 2 5\n\
          drop to=3\ndrop to=4",
     );
-    let mut context = DiagramContext { audience: Audience::Room, ..DiagramContext::of_run(&run) };
-    context.narrated.message = None;
-    assert_eq!(chips(&network(&context, BESIDE_LOGS)), ["vote?"; 2]);
+    let mut request = Request { audience: Audience::Room, ..of_run(&run) };
+    request.narrated.message = None;
+    assert_eq!(chips(&draw_network(&request, BESIDE_LOGS)), ["vote?"; 2]);
 }
 
 #[test]
@@ -206,9 +208,9 @@ fn the_narrated_chip_of_one_side_keeps_off_the_line_of_a_partition() {
     for _ in 0..60 {
         push_input(&mut run, Input::Next);
         let Some(message) = run.lab().messages().pop() else { continue };
-        let mut context = DiagramContext::of_run(&run);
-        (context.audience, context.selection.message) = (Audience::Room, Some(message.id.0));
-        let vm = network(&context, PaneSize::new(380.0, 220.0));
+        let mut request = of_run(&run);
+        (request.audience, request.selection.message) = (Audience::Room, Some(message.id.0));
+        let vm = draw_network(&request, PaneSize::new(380.0, 220.0));
         let chip = still(&vm).all(Role::Chip).next().expect("it is selected");
         let area = chip.marks[0].shape.boxes()[0].grown(-3, -3);
         let border = vm.ground.all(Role::Partition).next().expect("there are two sides");
@@ -227,7 +229,7 @@ fn an_append_has_the_colour_of_its_last_entry_and_not_of_its_sender() {
          disk 3 1: term=2\ncampaign 1\nstabilize 1 2\nrun until in-flight(to=3, type=MsgApp) == 1\n\
          stabilize 3\nstabilize 1",
     );
-    let vm = network(&DiagramContext::of_run(&run), TAB);
+    let vm = draw_network(&of_run(&run), TAB);
     let chip = still(&vm).all(Role::Chip).find(|it| it.words() == "a=1");
     assert_eq!(chip.map(|it| it.hue), Some(Some(2)), "{:?}", chips(&vm));
 }
@@ -237,11 +239,13 @@ fn a_moving_picture_is_the_still_one_at_the_time_of_its_step() {
     let mut run = run_to_end("cluster nodes=5 seed=3\ncampaign 1\nrun 300ms\nput 1 a=1");
     for _ in 0..200 {
         push_input(&mut run, Input::Next);
-        let mut context = DiagramContext::of_run(&run);
-        context.narrated.message = None;
-        let TrafficVm::Still(_, spots) = network(&context, TAB).traffic else { panic!("it moves") };
-        context.run.traffic.is_moving = true;
-        let TrafficVm::Moving(stage, _) = network(&context, TAB).traffic else {
+        let mut request = of_run(&run);
+        request.narrated.message = None;
+        let TrafficVm::Still(_, spots) = draw_network(&request, TAB).traffic else {
+            panic!("it moves")
+        };
+        request.clock.is_running = true;
+        let TrafficVm::Moving(stage, _) = draw_network(&request, TAB).traffic else {
             panic!("it is still")
         };
         let (movement, now_ms) =
@@ -256,11 +260,11 @@ fn a_moving_picture_is_the_still_one_at_the_time_of_its_step() {
 fn the_logs_keep_their_columns_and_leave_the_other_messages_to_the_network() {
     let run =
         run_to_end("cluster nodes=5 seed=3\ncampaign 1\nrun 500ms\ncut 3->1\nput 1 x=1\nrun 50ms");
-    let mut context = DiagramContext::of_run(&run);
-    context.selection.message = run.lab().messages().first().map(|it| it.id.0);
-    let alone = checked(&context, APP);
-    context.network.share = NetworkShare::Messages;
-    let shared = checked(&context, APP);
+    let mut request = of_run(&run);
+    request.selection.message = run.lab().messages().first().map(|it| it.id.0);
+    let alone = checked(&request, APP);
+    request.network.share = NetworkShare::Messages;
+    let shared = checked(&request, APP);
     assert_eq!((&alone.lanes, &alone.ruler), (&shared.lanes, &shared.ruler));
     assert!(
         alone.messages.messages.len() > 1
@@ -268,15 +272,15 @@ fn the_logs_keep_their_columns_and_leave_the_other_messages_to_the_network() {
     );
     assert_eq!(
         Vec::from_iter(shared.messages.messages.iter().map(|it| it.id)),
-        context.selection.message.as_slice()
+        request.selection.message.as_slice()
     );
     assert!(!shared.all(Role::Route).any(|it| it.has_class("link--cut")));
 }
 
-fn beside_logs(run: &Timeline, depth: Depth) -> DiagramContext<'_> {
-    let mut context = DiagramContext::in_view(run, depth);
-    (context.audience, context.network.share) = (Audience::Room, NetworkShare::MessagesAndCount);
-    context
+fn beside_logs(run: &Timeline, depth: Depth) -> Request<'_> {
+    let mut request = in_view(run, depth);
+    (request.audience, request.network.share) = (Audience::Room, NetworkShare::MessagesAndCount);
+    request
 }
 
 fn tags(vm: &NetworkVm) -> Vec<(u64, String)> {
@@ -289,8 +293,8 @@ const SPLIT_VOTE: &str =
 #[test]
 fn each_candidate_of_a_split_vote_has_its_count_its_votes_and_its_denials() {
     let run = run_to_end(SPLIT_VOTE);
-    let context = beside_logs(&run, Depth::Paper);
-    let (logs, vm) = (checked(&context, APP), network(&context, BESIDE_LOGS));
+    let request = beside_logs(&run, Depth::Paper);
+    let (logs, vm) = (checked(&request, APP), draw_network(&request, BESIDE_LOGS));
     assert!(logs.all(Role::Voter).chain(logs.all(Role::Machine)).next().is_none());
     assert_eq!(tags(&vm), [(1, "2 of 5 votes".into()), (4, "2 of 5 votes".into())]);
     let discs = Vec::from_iter(vm.ground.all(Role::Node).map(Group::words));
@@ -309,7 +313,7 @@ fn each_candidate_of_a_split_vote_has_its_count_its_votes_and_its_denials() {
 #[test]
 fn the_oracle_rejects_the_terms_counts_and_votes_of_another_step() {
     let mut run = run_to_end(SPLIT_VOTE);
-    let vm = network(&DiagramContext::of_run(&run), TAB);
+    let vm = draw_network(&of_run(&run), TAB);
     push_input(&mut run, Input::Node(1, NodeInput::Campaign));
     let found = oracle::network::faults(&run, Depth::Etcd, &vm).join("\n");
     for fault in ["2” is false of n1", "“2 of 5 votes” is false of n1", "ballot of n5 for n1"]
@@ -322,17 +326,20 @@ fn the_oracle_rejects_the_terms_counts_and_votes_of_another_step() {
 fn only_the_paper_view_counts_a_candidates_own_vote_before_its_fsync() {
     let run = run_to_end("cluster nodes=3 clock=off\ncampaign 1");
     for (depth, count) in [(Depth::Paper, "1 of 3 votes"), (Depth::Etcd, "0 of 3 votes")] {
-        assert_eq!(tags(&network(&beside_logs(&run, depth), BESIDE_LOGS)), [(1, count.into())]);
+        assert_eq!(
+            tags(&draw_network(&beside_logs(&run, depth), BESIDE_LOGS)),
+            [(1, count.into())]
+        );
     }
 }
 
 #[test]
 fn a_question_hides_the_counts_and_the_shade() {
     let run = run_to_end(&format!("{SPLIT_VOTE}\npartition (1,2) (3,4,5)"));
-    let mut context = beside_logs(&run, Depth::Paper);
-    assert_eq!(network(&context, BESIDE_LOGS).ground.all(Role::Shade).count(), 2);
-    context.lesson.disclosure = Disclosure::new(Quiz::LessonAsks, Layers::ALL);
-    let vm = network(&context, BESIDE_LOGS);
+    let mut request = beside_logs(&run, Depth::Paper);
+    assert_eq!(draw_network(&request, BESIDE_LOGS).ground.all(Role::Shade).count(), 2);
+    request.disclosure = Disclosure::NO_VERDICTS;
+    let vm = draw_network(&request, BESIDE_LOGS);
     assert!(tags(&vm).is_empty() && vm.ground.all(Role::Shade).next().is_none());
 }
 
@@ -340,7 +347,7 @@ fn a_question_hides_the_counts_and_the_shade() {
 fn beside_the_logs_the_network_counts_the_acknowledgements_in_one_line() {
     let mut run = run_to_end("cluster nodes=5 seed=3\ncampaign 1\nrun 500ms\nput 1 x=1");
     step_until_event(&mut run, |it| matches!(it, Event::Log(LogEvent::Committed { .. })));
-    let vm = network(&beside_logs(&run, Depth::Paper), BESIDE_LOGS);
+    let vm = draw_network(&beside_logs(&run, Depth::Paper), BESIDE_LOGS);
     assert_eq!(vm.labels.words(Role::Result), "acks for entry 2 · committed · by 3 of 5");
     assert_eq!(vm.labels.all(Role::Voter).filter(|it| it.has_class("check__disc")).count(), 3);
 }
@@ -348,7 +355,7 @@ fn beside_the_logs_the_network_counts_the_acknowledgements_in_one_line() {
 #[test]
 fn a_cut_has_no_label_and_the_loss_of_all_links_is_named_once() {
     let run = run_to_end("cluster nodes=5 loss=20%\ncut 3->1\nlink 1->2 delay=300ms");
-    let vm = network(&beside_logs(&run, Depth::Paper), BESIDE_LOGS);
+    let vm = draw_network(&beside_logs(&run, Depth::Paper), BESIDE_LOGS);
     let labels = Vec::from_iter(vm.labels.all(Role::LinkLabel).map(Group::words));
     assert_eq!(labels, ["All links 20% loss", "n1→n2 300 ms"]);
     assert_eq!(oracle::network::faults(&run, Depth::Paper, &vm), [""; 0]);

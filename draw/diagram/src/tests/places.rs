@@ -1,9 +1,7 @@
 //! Tests of the `unstable`, `Storage` and WAL rows of an opened lane.
 use super::random::{PANES, random_input};
 use super::*;
-use crate::context::{Mode, OwnStep};
-use crate::disclosure::{Disclosure, Quiz};
-use crate::subject::Layers;
+use crate::request::disclosure::Disclosure;
 use cluster::prng::Prng;
 use cluster::view::{EntryView, NodeView, WalRecordView};
 use std::collections::BTreeSet;
@@ -17,11 +15,11 @@ const OVERTAKEN: &str = "cluster nodes=5 seed=35 clock=off\ncampaign 1\nstabiliz
     propose 1 y=2\nstabilize 1\ndrop to=(2,4,5)\ndeliver to=3\nstage 3 3\ncrash 1\ncampaign 2\n\
     stage 2 5\ndrop to=3\nstabilize 2 4 5\ndeliver to=3 type=MsgApp\n";
 
-fn opened(run: &Timeline, node: u64) -> DiagramContext<'_> {
-    let mut context = DiagramContext::of_run(run);
-    context.subject.diagram = crate::subject::Diagram::Storage;
-    context.subject.focus = vec![node];
-    context
+fn opened(run: &Timeline, node: u64) -> Request<'_> {
+    let mut request = of_run(run);
+    request.look.diagram = crate::request::look::Diagram::Storage;
+    request.look.focus = vec![node];
+    request
 }
 
 /// A drawn entry.
@@ -44,8 +42,8 @@ fn cells(lane: &Drawing) -> Vec<Drawn> {
     cells.map(drawn).collect()
 }
 
-fn describe_rows(context: &DiagramContext, node: u64) -> String {
-    let vm = checked(context, PaneSize::new(903.0, 644.0));
+fn describe_rows(request: &Request, node: u64) -> String {
+    let vm = checked(request, PaneSize::new(903.0, 644.0));
     let lane = vm.lane(node);
     let cell =
         |it: &Drawn| format!("row {}: {} of term {}, {}\n", it.row, it.index, it.term, it.variant);
@@ -110,9 +108,9 @@ fn a_crash_leaves_only_the_fsynced_records() {
 #[test]
 fn an_open_question_hides_which_copy_of_an_entry_is_stale() {
     let run = run_to_end(OVERTAKEN);
-    let mut context = opened(&run, 3);
-    context.lesson.disclosure = Disclosure::new(Quiz::LessonAsks, Layers::ALL);
-    let vm = checked(&context, APP);
+    let mut request = opened(&run, 3);
+    request.disclosure = Disclosure::NO_VERDICTS;
+    let vm = checked(&request, APP);
     assert_eq!(vm.all(Role::Shadow).chain(vm.all(Role::DeletedCell)).count(), 0);
     assert!(!vm.text.nodes.rows[2].concat().contains("stale"));
 }
@@ -229,23 +227,26 @@ fn in_random_runs_with_crashes_the_rows_are_the_real_unstable_storage_and_disk()
             // Few steps write to a disk, so the picture is of the node that does.
             let writer = run.events().iter().find_map(writing_node).filter(|_| step % 3 == 0);
             let Some(node) = writer.or((step % 12 == 0).then_some(node)) else { continue };
-            let mut context = opened(&run, node);
-            let vm = checked(&context, HUGE);
+            let mut request = opened(&run, node);
+            let vm = checked(&request, HUGE);
             check_memory(&run, node, vm.lane(node));
-            check_disk(context.run.node(node).unwrap(), vm.lane(node));
+            check_disk(Context::new(&request).run.node(node).unwrap(), vm.lane(node));
             seen.extend(cells(vm.lane(node)).iter().map(|it| (it.row.min(3), it.variant)));
             seen.extend(vm.lane(node).all(Role::Snapshot).map(|it| (it.row.min(3), "snapshot")));
             seen.extend(vm.lane(node).all(Role::Move).map(|it| (0, it.variant)));
             assert_eq!(oracle.faults(&run, &vm), [""; 0], "seed {seed}: {:?}", run.events());
 
-            context.locale = [Locale::EN, Locale::ZH][rng.below(2) as usize];
+            request.locale = [Locale::EN, Locale::ZH][rng.below(2) as usize];
             match rng.below(4) {
-                0 => context.subject.focus.clear(),
-                2 => context.lesson.own_step = Some(OwnStep::Shown),
-                1 => (context.lesson.mode, context.lesson.is_open) = (Mode::Card, true),
+                0 => request.look.focus.clear(),
+                2 => (request.room.fit, request.room.prefers_commands) = (Fit::Tight, true),
+                1 => {
+                    about_subject(&mut request);
+                    request.details.focus_only_opens = true;
+                }
                 _ => {}
             }
-            checked(&context, PANES[rng.below(PANES.len() as u64) as usize]);
+            checked(&request, PANES[rng.below(PANES.len() as u64) as usize]);
         }
         seen
     });

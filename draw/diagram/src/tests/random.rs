@@ -1,10 +1,10 @@
 //! Draws random free play. No text may overlap anything, and the diagram must agree with the
 //! events.
 use super::*;
-use crate::subject::Diagram;
-use crate::transit::MessageState;
+use crate::content::context::traffic::MessageState;
+use crate::request::look::Diagram;
 use causes::evidence::{Evidence, Query};
-use cluster::input::{MessageId, MessageInput, ReadMode, Request};
+use cluster::input::{MessageId, MessageInput, ReadMode, Request as ClientRequest};
 use cluster::prng::Prng;
 use cluster::view::MessageView;
 use raft_core::{ConfChangeSingle, ConfChangeType, ConfChangeV2, MessageType};
@@ -162,7 +162,7 @@ impl Ledger {
 /// If this step sends or handles a rejection, asserts that the follower's lane shows the hint.
 /// Returns the number of hints checked, 0 or 1. Skips a step in which another node resumes and
 /// handles its queued messages, because the headline is then about that node alone.
-fn check_hint(run: &Timeline, context: &DiagramContext, vm: &DiagramVm) -> usize {
+fn check_hint(run: &Timeline, request: &Request, vm: &DiagramVm) -> usize {
     let rejection = run.events().iter().find_map(|event| match *event {
         Event::Log(
             LogEvent::AppRejected { follower, hint, .. }
@@ -177,13 +177,14 @@ fn check_hint(run: &Timeline, context: &DiagramContext, vm: &DiagramVm) -> usize
         return 0;
     }
     // In Replicate, the leader does not use the hint.
-    let backoff = context.run.repair(follower).and_then(|it| it.backoffs.last());
+    let resolved = Context::new(request);
+    let backoff = resolved.run.repair(follower).and_then(|it| it.backoffs.last());
     if backoff.is_some_and(|it| it.state == raft_core::ProgressState::Replicate) {
         return 0;
     }
     let is_hint = |words: String| {
-        let name = ["hint", "提示"][usize::from(context.locale == Locale::ZH)];
-        if context.is_etcd_view() {
+        let name = ["hint", "提示"][usize::from(request.locale == Locale::ZH)];
+        if request.look.depth == Depth::Etcd {
             // The shortest wording is the last resort of a narrow pane.
             words.starts_with("RejectHint") && words.contains(&format!(" {hint}"))
                 || words == format!("{name} {hint}")
@@ -197,11 +198,11 @@ fn check_hint(run: &Timeline, context: &DiagramContext, vm: &DiagramVm) -> usize
 }
 
 /// Makes the diagram sum up the steps since the latest key step, as it does at a script's mark.
-pub(super) fn sum_up(run: &Timeline, context: &mut DiagramContext) {
+pub(super) fn sum_up(run: &Timeline, request: &mut Request) {
     let query =
         Query { is_summary: true, ..Query::of_step(run, &narration::StepSubject::default()) };
-    context.run.evidence = Evidence::find(run, &query);
-    context.run.recent.is_drawn = true;
+    request.evidence = Evidence::find(run, &query);
+    request.earlier = crate::request::moment::Earlier::Drawn;
 }
 
 /// Returns the node whose disc is at the height of `point`, which is one end of a message's route.
@@ -296,8 +297,8 @@ fn inputs_for_long_logs(rng: &mut Prng, run: &Timeline) -> Vec<Input> {
         102..105 => {
             let (key, value) = ("a".into(), rng.below(100).to_string().into());
             let request = match rng.below(2) {
-                0 => Request::Put { key, value },
-                _ => Request::Get { key, mode: ReadMode::Local },
+                0 => ClientRequest::Put { key, value },
+                _ => ClientRequest::Get { key, mode: ReadMode::Local },
             };
             vec![Input::Node(any_node, NodeInput::Ask { request })]
         }
@@ -339,26 +340,26 @@ fn play_on_with_long_logs(
         if rng.below(10) > 0 && !run.events().iter().any(is_rare) {
             continue;
         }
-        let mut context = DiagramContext::of_run(run);
-        let found = network::faults(run, &context);
+        let mut request = of_run(run);
+        let found = network::faults(run, &request);
         assert!(found.is_empty(), "{found:#?}");
-        context.narrated.is_step = true;
+        request.narrated.is_step = true;
         let has_focus = run.position().is_multiple_of(2);
         match rng.below(5) {
-            0 => context.depth = Depth::Paper,
-            1 if !has_focus => context.subject.diagram = Diagram::Storage,
+            0 => request.look.depth = Depth::Paper,
+            1 if !has_focus => request.look.diagram = Diagram::Storage,
             1 => {
-                context.subject.diagram = Diagram::Storage;
-                context.subject.focus = context.narrated.nodes.clone();
+                request.look.diagram = Diagram::Storage;
+                request.look.focus = request.narrated.nodes.clone();
             }
-            3 if has_focus => context.subject.focus = context.narrated.nodes.clone(),
+            3 if has_focus => request.look.focus = request.narrated.nodes.clone(),
             2 => {
-                context.selection.expanded = Some(1..=1 + rng.below(run.chronicle().longest_log()))
+                request.selection.expanded = Some(1..=1 + rng.below(run.chronicle().longest_log()))
             }
             _ => {}
         }
         for size in [SMALLEST, LARGEST] {
-            check(run, &from_context(&context, size));
+            check(run, &draw_lanes(&request, size));
         }
     }
 }
@@ -385,38 +386,38 @@ fn in_random_free_play_nothing_overlaps_and_every_mark_agrees_with_the_events() 
                     continue;
                 }
                 ledger.record(&run);
-                let mut context = DiagramContext::of_run(&run);
-                seen.faults.extend(network::faults(&run, &context));
+                let mut request = of_run(&run);
+                seen.faults.extend(network::faults(&run, &request));
                 if run.position().is_multiple_of(2) {
-                    sum_up(&run, &mut context);
+                    sum_up(&run, &mut request);
                 }
-                context.depth = Depth::ALL[rng.below(2) as usize];
-                context.locale = [Locale::EN, Locale::ZH][rng.below(2) as usize];
+                request.look.depth = Depth::ALL[rng.below(2) as usize];
+                request.locale = [Locale::EN, Locale::ZH][rng.below(2) as usize];
                 // Most steps have a count, which would replace the state machines in the side
                 // panel.
                 if rng.below(3) == 0 {
-                    context.run.evidence.counts.clear();
+                    request.evidence.counts.clear();
                 }
                 let size = PANES[rng.below(PANES.len() as u64) as usize];
-                let vm = checked(&context, size);
+                let vm = checked(&request, size);
                 ledger.check_messages(&run, &vm);
                 seen.values += ledger.check_machines(&vm);
                 // A count with a green (successful) result is rare, so it is checked in every pane
                 // size.
                 if vm.all(Role::Result).any(|it| it.has_class("ink-committed")) {
                     for size in PANES {
-                        let vm = checked(&context, size);
+                        let vm = checked(&request, size);
                         seen.verdicts +=
                             vm.all(Role::Result).filter(|it| it.has_class("ink-committed")).count();
-                        if context.locale == Locale::EN {
+                        if request.locale == Locale::EN {
                             seen.add_faults(&mut oracle, &run, &vm);
                         }
                     }
                 }
-                if context.locale == Locale::EN {
+                if request.locale == Locale::EN {
                     seen.add_faults(&mut oracle, &run, &vm);
                 }
-                seen.hints += check_hint(&run, &context, &vm);
+                seen.hints += check_hint(&run, &request, &vm);
                 seen.states.extend(vm.messages.messages.iter().map(|it| format!("{:?}", it.state)));
             }
             play_on_with_long_logs(&mut run, &mut rng, |run, vm| {

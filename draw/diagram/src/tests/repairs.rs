@@ -1,8 +1,7 @@
 //! Steps through random repairs on a projector, in an embed and on a phone.
 use super::*;
-use crate::context::Audience;
-use crate::disclosure::{Disclosure, Quiz};
-use crate::subject::Layers;
+use crate::request::Audience;
+use crate::request::disclosure::Disclosure;
 use cluster::prng::Prng;
 use raft_core::{Index, NodeId, ProbeStrategy, ProgressState};
 use std::collections::{BTreeMap, BTreeSet};
@@ -81,12 +80,13 @@ fn repairs(run: &mut Timeline) -> Vec<RangeInclusive<usize>> {
 }
 
 fn draw_on(run: &Timeline, screen: Screen, depth: Depth, locale: Locale) -> DiagramVm {
-    let mut context = DiagramContext { locale, ..DiagramContext::in_view(run, depth) };
+    let mut request = Request { locale, ..in_view(run, depth) };
     if screen == Screen::Presentation {
-        context.audience = Audience::Room;
+        request.audience = Audience::Room;
     }
-    let (width, height) = screen.free_play_pane(context.run.nodes.len(), depth == Depth::Etcd);
-    checked(&context, PaneSize::new(width, height))
+    let (width, height) =
+        screen.free_play_pane(request.run.lab().nodes().len(), depth == Depth::Etcd);
+    checked(&request, PaneSize::new(width, height))
 }
 
 /// Returns the scale, the place of each lane, and that of each label of the ruler up to `last`.
@@ -142,7 +142,8 @@ fn a_repair_keeps_its_columns_and_every_part_of_its_backoff_has_a_label() {
         cases.take(sweep::size(count) as usize)
     };
     // In these, a phone has no room for the hint beside its entry.
-    let crowded = [(6, 6), (5, 10), (6, 21)].map(|(nodes, seed)| (nodes, seed, ProbeStrategy::TermHint));
+    let crowded =
+        [(6, 6), (5, 10), (6, 21)].map(|(nodes, seed)| (nodes, seed, ProbeStrategy::TermHint));
     let cases = cases_of(ProbeStrategy::TermHint, 120)
         .chain(crowded)
         .chain(cases_of(ProbeStrategy::LastIndex, 15))
@@ -209,7 +210,7 @@ fn on_a_projector_idle_followers_give_their_room_to_commands_and_discarded_entri
     let vm = presented(&run);
     assert_eq!((thin_nodes(&vm), vm.scale), (vec![1, 3, 4], Scale(150)));
     assert_eq!(vm.lane(5).words(Role::DeletedCell), "1 y=1 | 1 y=2 | 1 y=3 | 1 y=4");
-    assert_eq!(thin_nodes(&checked(&DiagramContext::of_run(&run), LARGEST)), [0; 0]);
+    assert_eq!(thin_nodes(&checked(&of_run(&run), LARGEST)), [0; 0]);
     (0..300).for_each(|_| assert!(run.step()));
     assert_eq!(thin_nodes(&presented(&run)), [0; 0]);
 }
@@ -224,11 +225,13 @@ fn on_a_phone_the_repaired_follower_names_its_state_and_nothing_scrolls() {
 
 #[test]
 fn no_lane_becomes_thin_under_steady_writes_or_while_predict_might_ask() {
-    for (commands, quiz) in [("load 10/s\nheal", Quiz::None), ("heal", Quiz::PredictWatches)] {
+    for (commands, disclosure) in
+        [("load 10/s\nheal", Disclosure::ALL), ("heal", Disclosure::NO_FORECASTS)]
+    {
         let mut run = run_to_end(&format!("{STALE_LEADER}{commands}"));
         step_until_event(&mut run, |it| matches!(it, Event::Log(LogEvent::AppRejected { .. })));
-        let mut context = DiagramContext::of_run(&run);
-        context.lesson.disclosure = Disclosure::new(quiz, Layers::ALL);
-        assert_eq!(thin_nodes(&checked(&context, EMBED)), [0; 0], "{commands}");
+        let mut request = of_run(&run);
+        request.disclosure = disclosure;
+        assert_eq!(thin_nodes(&checked(&request, EMBED)), [0; 0], "{commands}");
     }
 }

@@ -1,7 +1,6 @@
 //! Tests of the counts, the timers and the state machines.
 use super::*;
-use crate::disclosure::{Disclosure, Quiz};
-use crate::subject::Layers;
+use crate::request::disclosure::Disclosure;
 
 const STORED_TWICE: &str = "cluster nodes=5 clock=off\ncampaign 1\nstabilize\ncrash 5\npropose 1 x=1\n\
                             stabilize 1\ndeliver to=2\nstabilize 1 2\ndeliver to=3\nstabilize 3\n";
@@ -24,17 +23,17 @@ fn a_count_has_a_check_mark_only_for_what_the_leader_has_counted() {
 #[test]
 fn in_the_paper_view_too_a_count_says_what_the_leader_knows() {
     let run = run_to_end(STORED_TWICE);
-    let vm = checked(&DiagramContext { depth: Depth::Paper, ..DiagramContext::of_run(&run) }, APP);
+    let vm = checked(&in_view(&run, Depth::Paper), APP);
     assert_eq!(vm.words(Role::Result), ["2 of 5 acks needs 3"]);
 }
 
 #[test]
 fn an_open_question_shows_who_has_the_entry_but_no_result() {
     let run = run_to_end(STORED_TWICE);
-    let disclosure = Disclosure::new(Quiz::LessonAsks, Layers::ALL);
-    let mut context = DiagramContext::of_run(&run);
-    context.lesson.disclosure = disclosure;
-    let vm = checked(&context, APP);
+    let disclosure = Disclosure::NO_VERDICTS;
+    let mut request = of_run(&run);
+    request.disclosure = disclosure;
+    let vm = checked(&request, APP);
     assert_eq!((vm.all(Role::Voter).count(), vm.all(Role::Result).count()), (5, 0));
     expect!["acks for entry 2 of term 1. Counted: n1, n2. Late or not reported yet: n3. Other voters: n4, n5."].assert_eq(&vm.text.evidence.concat());
 }
@@ -45,10 +44,10 @@ fn a_joint_count_has_a_column_for_each_voter_set_or_a_line_on_a_phone() {
         "cluster nodes=3 clock=off\ncampaign 1\nstabilize\nadd-node\n\
          propose-conf-change 1 v4 r3 transition=explicit\nstabilize 1 2\npropose 1 x=1\nstabilize 1\n",
     );
-    let mut context = DiagramContext::of_run(&run);
-    context.lesson.mode = crate::context::Mode::Card;
-    expect!["acks for entry 3 old voters | acks for entry 3 new voters | ✓ | not on disk | not on disk | not a voter | ✓ | not on disk | not a voter | not on disk | 1 of 3 acks needs 2 | 1 of 3 acks needs 2"].assert_eq(&side(&checked(&context, APP)));
-    expect!["acks for entry 3 old voters: n1 · 1 of 3 acks, needs 2 | acks for entry 3 new voters: n1 · 1 of 3 acks, needs 2"].assert_eq(&side(&checked(&context, PHONE)));
+    let mut request = of_run(&run);
+    about_subject(&mut request);
+    expect!["acks for entry 3 old voters | acks for entry 3 new voters | ✓ | not on disk | not on disk | not a voter | ✓ | not on disk | not a voter | not on disk | 1 of 3 acks needs 2 | 1 of 3 acks needs 2"].assert_eq(&side(&checked(&request, APP)));
+    expect!["acks for entry 3 old voters: n1 · 1 of 3 acks, needs 2 | acks for entry 3 new voters: n1 · 1 of 3 acks, needs 2"].assert_eq(&side(&checked(&request, PHONE)));
 }
 
 #[test]

@@ -17,7 +17,7 @@ fn free_play_takes_the_first_arrangement_that_fits() {
             [3, 5, 7, 9].into_iter().flat_map(|it| Depth::ALL.map(|depth| (it, depth)))
         {
             let run = elected_cluster(nodes);
-            let vm = checked(&DiagramContext { depth, ..DiagramContext::of_run(&run) }, size);
+            let vm = checked(&in_view(&run, depth), size);
             let height = vm.ruler.height + vm.overlay.height;
             assert_eq!(vm.scrolls, f64::from(height) > size.height);
             let Arrangement { lane, cell, has_deleted_row, .. } = vm.arrangement;
@@ -79,9 +79,9 @@ fn adding_nodes_never_returns_to_an_earlier_lane_form_or_hides_the_commands() {
     let runs = Vec::from_iter((1..=9).map(elected_cluster));
     for size in super::random::PANES {
         for depth in Depth::ALL {
-            let context = |run| DiagramContext { depth, ..DiagramContext::of_run(run) };
+            let request = |run| in_view(run, depth);
             let taken =
-                Vec::from_iter(runs.iter().map(|run| checked(&context(run), size).arrangement));
+                Vec::from_iter(runs.iter().map(|run| checked(&request(run), size).arrangement));
             assert!(
                 taken.iter().all(|it| matches!(it.cell, CellSize::Full | CellSize::Flat)),
                 "{size:?}"
@@ -100,7 +100,7 @@ fn a_flat_cell_widens_for_its_term_and_its_command_unless_that_is_very_long() {
     let run = run_to_end(
         "cluster nodes=7 clock=off\ndisk 1 9:a=1 term=43\ncampaign 1\nstabilize\npropose 1 x=green\npropose 1 background=green\n",
     );
-    let vm = checked(&DiagramContext::of_run(&run), APP);
+    let vm = checked(&of_run(&run), APP);
     assert_eq!(vm.arrangement.cell, CellSize::Flat);
     assert_eq!(vm.lane(1).words(Role::Cell), "9 a=1 | 44 no-op | 44 x=green | 44 write");
     assert_eq!(vm.lane(1).words(Role::Caption), "background=green");
@@ -136,7 +136,7 @@ fn a_conflict_is_not_folded() {
 fn figure_7_has_all_its_entries_in_the_app_and_in_an_embed() {
     let run = figure_7();
     for size in [APP, EMBED] {
-        let vm = checked(&DiagramContext::of_run(&run), size);
+        let vm = checked(&of_run(&run), size);
         assert_eq!(vm.lane(5).all(Role::Cell).count(), 12, "{size:?}");
     }
 }
@@ -144,14 +144,15 @@ fn figure_7_has_all_its_entries_in_the_app_and_in_an_embed() {
 #[test]
 fn drawing_long_logs_reads_few_entries_and_does_not_abbreviate_indexes() {
     let logs = long_logs();
-    let context = long_logs_context(&logs);
-    let vm = checked(&context, APP);
+    let request = Request { evidence: Default::default(), ..of_run(&logs.run) };
+    let vm = crate::lanes(&long_logs_context(&request, &logs), APP);
+    assert_eq!(overlaps::faults(&vm), [""; 0]);
     assert_eq!(vm.lane(1).all(Role::Cell).last().map(|it| it.id), Some(100_000));
     assert!(vm.lane(1).words(Role::Value).contains("Storage 1–100000"));
     let read = logs.entries_read.get();
     assert!(read < 1_000, "{read} entries were read");
     for size in [EMBED, PHONE] {
-        checked(&context, size);
+        checked(&request, size);
     }
 }
 
@@ -162,7 +163,7 @@ fn huge_numbers_and_a_tiny_pane_scroll_instead_of_overlapping() {
     );
     for size in [APP, PHONE, PaneSize::new(120.0, 40.0)] {
         for depth in Depth::ALL {
-            let vm = checked(&DiagramContext { depth, ..DiagramContext::of_run(&run) }, size);
+            let vm = checked(&in_view(&run, depth), size);
             assert!(vm.scrolls || f64::from(vm.ruler.width) <= size.width);
             assert!(vm.lane(1).words(Role::Cell).starts_with("4000000000"));
         }
@@ -172,9 +173,9 @@ fn huge_numbers_and_a_tiny_pane_scroll_instead_of_overlapping() {
 #[test]
 fn an_index_that_answers_a_question_is_clickable_past_the_end_of_the_logs() {
     let run = elected_cluster(3);
-    let mut context = DiagramContext::of_run(&run);
-    context.lesson.highlights.asks_index = true;
-    let vm = checked(&context, APP);
+    let mut request = of_run(&run);
+    request.highlights.asks_index = true;
+    let vm = checked(&request, APP);
     let targets = Vec::from_iter(vm.ruler.all(Role::Index).map(|it| it.target));
     assert_eq!(targets, Vec::from_iter((1..=9).map(|index| Some(Target::Answer(index)))));
 }

@@ -1,16 +1,16 @@
 //! Tests of the Storage diagram, and of the focus.
 use super::*;
-use crate::context::Audience;
-use crate::disclosure::{Disclosure, Quiz};
-use crate::subject::{Diagram, Layers};
+use crate::request::Audience;
+use crate::request::disclosure::Disclosure;
+use crate::request::look::Diagram;
 
 /// The pane of a presentation at 1280×720.
 const SLIDE: PaneSize = PaneSize::new(1280.0, 568.0);
 
-fn storage(run: &Timeline) -> DiagramContext<'_> {
-    let mut context = DiagramContext::of_run(run);
-    context.subject.diagram = Diagram::Storage;
-    context
+fn storage(run: &Timeline) -> Request<'_> {
+    let mut request = of_run(run);
+    request.look.diagram = Diagram::Storage;
+    request
 }
 
 fn full_lanes(vm: &DiagramVm) -> Vec<u64> {
@@ -22,7 +22,7 @@ fn play(run: &mut Timeline, size: PaneSize, audience: Audience) -> Vec<DiagramVm
     let (mut oracle, mut pictures) = (Oracle::default(), Vec::new());
     let end_ms = run.lab().now_ms() + 500;
     while run.lab().now_ms() < end_ms {
-        let vm = checked(&DiagramContext { audience, ..storage(run) }, size);
+        let vm = checked(&Request { audience, ..storage(run) }, size);
         assert_eq!(oracle.faults(run, &vm), [""; 0], "at {}", run.position());
         pictures.push(vm);
         assert!(run.step_until(timeline::Stop::Event));
@@ -82,15 +82,15 @@ fn the_oracle_refutes_the_arrow_of_another_step() {
 #[test]
 fn an_open_question_hides_the_move_and_what_a_crash_loses() {
     let run = run_to_end("cluster clock=off\ncampaign 1\nstabilize\npropose 1 x=1\nstage 1 2\n");
-    let mut context = storage(&run);
-    let tells = |context: &DiagramContext| {
-        let vm = checked(context, APP);
+    let mut request = storage(&run);
+    let tells = |request: &Request| {
+        let vm = checked(request, APP);
         let spoken = vm.text.nodes.rows[0].concat().contains("write entry");
         [!moves(&vm).is_empty(), spoken, vm.words(Role::Disk).concat().contains("crash")]
     };
-    assert_eq!(tells(&context), [true; 3]);
-    context.lesson.disclosure = Disclosure::new(Quiz::LessonAsks, Layers::ALL);
-    assert_eq!(tells(&context), [false; 3]);
+    assert_eq!(tells(&request), [true; 3]);
+    request.disclosure = Disclosure::NO_VERDICTS;
+    assert_eq!(tells(&request), [false; 3]);
 }
 
 #[test]
@@ -160,11 +160,11 @@ fn one_to_nine_nodes_fill_every_pane_and_do_not_scroll_in_the_app_or_in_an_embed
 fn a_focus_makes_exactly_the_other_nodes_thin_even_the_selected_one() {
     let run = figure_7();
     for diagram in [Diagram::Logs, Diagram::Storage] {
-        let mut context = DiagramContext::of_run(&run);
-        (context.subject.diagram, context.subject.focus) = (diagram, vec![2, 7]);
-        context.selection.node = Some(4);
+        let mut request = of_run(&run);
+        (request.look.diagram, request.look.focus) = (diagram, vec![2, 7]);
+        request.selection.node = Some(4);
         for size in [APP, PHONE] {
-            let vm = checked(&context, size);
+            let vm = checked(&request, size);
             assert_eq!((full_lanes(&vm), vm.lanes.len()), (vec![2, 7], 7));
             assert_eq!(vm.all(Role::Box).count(), if diagram == Diagram::Logs { 0 } else { 2 });
         }
@@ -177,7 +177,7 @@ fn a_focus_on_two_followers_has_the_count_in_the_ruler() {
     let leader = leader(&run);
     propose(&mut run, leader, "x=1");
     step_until_event(&mut run, |it| matches!(it, Event::Log(LogEvent::Committed { to: 2, .. })));
-    let mut context = DiagramContext { audience: Audience::Room, ..storage(&run) };
-    context.subject.focus = (1..=5).filter(|node| *node != leader).take(2).collect();
-    assert!(checked(&context, SLIDE).ruler.words(Role::Result).starts_with("acks"));
+    let mut request = Request { audience: Audience::Room, ..storage(&run) };
+    request.look.focus = (1..=5).filter(|node| *node != leader).take(2).collect();
+    assert!(checked(&request, SLIDE).ruler.words(Role::Result).starts_with("acks"));
 }

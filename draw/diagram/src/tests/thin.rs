@@ -1,14 +1,14 @@
 //! The thin lines of bystanders.
 use super::*;
-use crate::context::Mode;
+use crate::request::moment::Moment;
 
-/// Returns the context of a card that is about n1 and n7 and shows no evidence.
-fn card(run: &Timeline) -> DiagramContext<'_> {
-    let mut context = DiagramContext::of_run(run);
-    (context.lesson.mode, context.run.events, context.run.evidence) =
-        (Mode::Card, &[], Default::default());
-    context.subject.featured = Some(vec![1, 7]);
-    context
+/// Returns the request of a card that is about n1 and n7 and shows no evidence.
+fn card(run: &Timeline) -> Request<'_> {
+    let mut request = of_run(run);
+    about_subject(&mut request);
+    (request.moment, request.evidence) = (Moment::Streaming, Default::default());
+    request.subject.featured = Some(vec![1, 7]);
+    request
 }
 
 fn quiet_run(rest: &str) -> Timeline {
@@ -16,9 +16,9 @@ fn quiet_run(rest: &str) -> Timeline {
 }
 
 /// Describes each lane by its node's name. A thin line is in brackets, and also has its role.
-fn lanes(context: &DiagramContext) -> String {
-    let vm = checked(context, APP);
-    checked(context, PHONE);
+fn lanes(request: &Request) -> String {
+    let vm = checked(request, APP);
+    checked(request, PHONE);
     let describe = |lane: &std::rc::Rc<LaneVm>| {
         let [name, role] = [Role::Node, Role::Head].map(|role| lane.drawing.words(role));
         if lane.head.is_thin { format!("[{name} {role}]") } else { name }
@@ -45,9 +45,9 @@ fn a_node_that_differs_has_a_line_of_its_own() {
 #[test]
 fn selecting_a_node_gives_full_lanes_to_all_nodes_of_its_thin_line() {
     let run = quiet_run("crash 4\n");
-    let mut context = card(&run);
-    context.selection.node = Some(3);
-    assert_eq!(lanes(&context), "n1 n2 n3 [n4 Down] [n5–n6 Followers] n7");
+    let mut request = card(&run);
+    request.selection.node = Some(3);
+    assert_eq!(lanes(&request), "n1 n2 n3 [n4 Down] [n5–n6 Followers] n7");
 }
 
 #[test]
@@ -55,9 +55,9 @@ fn a_count_has_a_place_for_each_voter() {
     let mut run = quiet_run("propose 1 x=1\nstabilize\n");
     run.seek(0);
     step_until_event(&mut run, |it| matches!(it, Event::Log(LogEvent::Committed { to: 2, .. })));
-    let mut context = card(&run);
-    context.run.evidence = DiagramContext::of_run(&run).run.evidence;
-    let vm = checked(&context, APP);
+    let mut request = card(&run);
+    request.evidence = of_run(&run).evidence;
+    let vm = checked(&request, APP);
     assert_eq!(vm.lanes.iter().filter(|lane| lane.head.is_thin).count(), 5);
     assert_eq!(vm.all(Role::Voter).count(), 7);
 }

@@ -17,8 +17,8 @@ const BELOW_COMMIT: &str = "cluster nodes=3 clock=off\ncampaign 1\nstabilize\npr
     propose 1 b=2\nstabilize 1 2\nstabilize 3\ndrop from=3\nreport-unreachable 1 3\n\
     propose 1 c=3\nstabilize 1\ndeliver to=3\n";
 
-fn judged(run: &Timeline, context: &DiagramContext, size: PaneSize) -> DiagramVm {
-    let vm = checked(context, size);
+fn judged(run: &Timeline, request: &Request, size: PaneSize) -> DiagramVm {
+    let vm = checked(request, size);
     assert_eq!(Oracle::default().faults(run, &vm), [""; 0], "in {size:?}");
     vm
 }
@@ -41,10 +41,10 @@ fn folds_split_where_a_log_ends_or_diverges_even_after_one_is_expanded() {
     let mut table = String::new();
     for expanded in [None, Some(1..=61)] {
         for size in [APP, PHONE, SMALLEST] {
-            let mut context = DiagramContext::of_run(&run);
-            context.selection.expanded = expanded.clone();
-            context.narrated.nodes = vec![1, 3];
-            let vm = judged(&run, &context, size);
+            let mut request = of_run(&run);
+            request.selection.expanded = expanded.clone();
+            request.narrated.nodes = vec![1, 3];
+            let vm = judged(&run, &request, size);
             let mut captions = vm.all(Role::Caption).flat_map(Group::texts);
             assert!(captions.all(|text| f64::from(text.area.right()) <= size.width));
             let sideways = if f64::from(vm.ruler.width) > size.width { ", scrolls" } else { "" };
@@ -68,12 +68,12 @@ fn the_entries_of_a_headline_are_unfolded_without_moving_a_lane() {
         "cluster nodes=3\ncampaign 1\nrun 1s\nrepeat 60 propose 1 x={n}\nrun 1s\npropose 1 y=1\n",
     );
     for size in random::PANES {
-        let mut context = DiagramContext::of_run(&run);
+        let mut request = of_run(&run);
         let discs =
             |vm: &DiagramVm| Vec::from_iter(vm.lanes.iter().map(|it| (it.top, it.head.disc)));
-        let before = judged(&run, &context, size);
-        context.narrated.indexes = vec![5, 20];
-        let after = judged(&run, &context, size);
+        let before = judged(&run, &request, size);
+        request.narrated.indexes = vec![5, 20];
+        let after = judged(&run, &request, size);
         let folded = |vm| fixture::oracle::folded_entries("n1 sends entries 5–20.", vm);
         assert_eq!((folded(&before), folded(&after)), (vec![5, 20], vec![]));
         assert_eq!(discs(&before), discs(&after));
@@ -85,7 +85,7 @@ fn the_ready_line_and_the_values_follow_a_snapshot() {
     let mut run = run_to_end(SNAPSHOT_ARRIVES);
     let mut lines = Vec::new();
     for _ in 0..9 {
-        let vm = judged(&run, &DiagramContext::of_run(&run), APP);
+        let vm = judged(&run, &of_run(&run), APP);
         lines.push(
             [Role::Value, Role::Ready]
                 .map(|role| vm.lane(3).words(role).replace('*', ""))
@@ -104,7 +104,7 @@ fn the_ready_line_and_the_values_follow_a_snapshot() {
 #[test]
 fn an_append_below_the_commit_index_is_neither_checked_nor_appended() {
     let run = run_to_end(BELOW_COMMIT);
-    let vm = judged(&run, &DiagramContext::of_run(&run), APP);
+    let vm = judged(&run, &of_run(&run), APP);
     assert_eq!(vm.lane(3).words(Role::Caption), "");
     expect!["MsgApp n1 → n3: Index 1, LogTerm 1, entries 2–4 · not appended: n3 acknowledges 3"]
         .assert_eq(&vm.words(Role::MessageLabel).concat());
@@ -118,11 +118,11 @@ fn every_step_of_the_misleading_scripts_is_drawn_truly() {
         // Scripts that use the clock have many steps, and only the last ones matter.
         run.seek(run.len().saturating_sub(150));
         while run.position() < run.len() && run.step() {
-            let mut context = DiagramContext::of_run(&run);
+            let mut request = of_run(&run);
             for size in [APP, PHONE] {
-                let found = oracle.faults(&run, &checked(&context, size));
+                let found = oracle.faults(&run, &checked(&request, size));
                 faults.extend(found.iter().map(|it| format!("{name} at {}: {it}", run.position())));
-                random::sum_up(&run, &mut context);
+                random::sum_up(&run, &mut request);
             }
         }
         faults
@@ -139,9 +139,9 @@ fn misleading_at(name: &str, mark: &str) -> Timeline {
 
 /// Draws a run as the app does at a mark.
 fn summed_up(run: &Timeline, locale: Locale) -> DiagramVm {
-    let mut context = DiagramContext { locale, ..DiagramContext::of_run(run) };
-    random::sum_up(run, &mut context);
-    checked(&context, APP)
+    let mut request = Request { locale, ..of_run(run) };
+    random::sum_up(run, &mut request);
+    checked(&request, APP)
 }
 
 #[test]
@@ -158,7 +158,7 @@ fn the_misleading_scripts_have_the_right_words_in_both_languages() {
             let run = misleading_at(name, mark);
             let vm = match role {
                 Role::Caption => summed_up(&run, locale),
-                _ => checked(&DiagramContext { locale, ..DiagramContext::of_run(&run) }, LARGEST),
+                _ => checked(&Request { locale, ..of_run(&run) }, LARGEST),
             };
             table += &format!("{name}: {}\n", vm.words(role).join(" | "));
         }
@@ -237,7 +237,7 @@ fn a_count_needs_the_quorum_that_is_in_force() {
     for (rules, result) in [("", "1 of 5 needs 3"), ("rules-off=quorum-size", "1 of 5 needs 2")] {
         let run =
             run_to_end(&format!("cluster nodes=5 clock=off {rules}\ncampaign 1\nstabilize 1"));
-        let vm = judged(&run, &DiagramContext::of_run(&run), APP);
+        let vm = judged(&run, &of_run(&run), APP);
         assert_eq!(vm.words(Role::Result), [result]);
     }
 }

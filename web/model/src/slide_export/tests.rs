@@ -16,10 +16,10 @@ use crate::store::study::path;
 use crate::view_model::inspect::inside;
 use crate::view_model::lecture::form::LONG_TEXT;
 use crate::view_model::narration;
-use crate::view_model::page::main_pane::MainPaneVm;
 use crate::view_model::share::handout::PageContent;
 use crate::view_model::share::slides::LineStyle;
 use activity::lecture::Slide;
+use diagram::Marks;
 use diagram::Role;
 
 fn lanes(picture: &SlideVm) -> &diagram::DiagramVm {
@@ -394,7 +394,7 @@ fn the_pictures_of_a_run_have_its_diagram() {
     let store = Store::with_options(&[("scenario", "split-vote"), ("diagram", "network")]);
     let (pictures, _) = export(&store);
     assert!(pictures.len() > 1);
-    assert!(pictures.iter().all(|it| matches!(it.diagram, Some(MainPaneVm::Network(_)))));
+    assert!(pictures.iter().all(|it| matches!(it.diagram, Some(Marks::Network(_)))));
 }
 
 #[test]

@@ -18,7 +18,7 @@ use cluster::ClusterConfig;
 use cluster::input::{Input, LinkSettings, MessageInput, NetworkInput, Setting};
 use cluster::units::percent;
 use cluster::view::NetworkFault;
-use diagram::partition::connected_groups;
+use diagram::context::sides::connected_groups;
 use messages::MessagesVm;
 use std::rc::Rc;
 

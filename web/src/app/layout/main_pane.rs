@@ -13,12 +13,13 @@ use crate::components::widgets::focus::RevealLane;
 use crate::components::widgets::measured::Measured;
 use crate::components::widgets::memo::memo;
 use diagram::DiagramVm;
+use diagram::Marks;
 use model::mode::SwitchForm;
 use model::store::screen::sizes::MeasuredPane;
 use model::view_model as vm;
 use model::view_model::inspect::inside::InsideVm;
 use model::view_model::inspect::progress::states::told_follower;
-use model::view_model::page::main_pane::{MainPaneVm, SwitchVm};
+use model::view_model::page::main_pane::SwitchVm;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -62,10 +63,10 @@ impl Layout<'_> {
             };
         }
         match &self.diagram {
-            MainPaneVm::Lanes(lanes) => html! {
+            Marks::Lanes(lanes) => html! {
                 <Measured pane={MeasuredPane::Logs} class="logs-pane" scrolls={lanes.scrolls} {dispatch}>{ self.lanes(lanes) }</Measured>
             },
-            MainPaneVm::Network(network) => html! {
+            Marks::Network(network) => html! {
                 <Measured pane={MeasuredPane::Logs} class="logs-pane has-ring" scrolls={false} {dispatch}>
                     { self.redraw.part(Part::Network, html! { <NetworkDiagram ..self.shared_props(network) /> }) }
                 </Measured>

@@ -62,9 +62,9 @@ impl Layout<'_> {
                     view.prefs.stop,
                 )))
             }
-            Panel::Legend => {
-                legend::panel(&self.props(diagram::legend::all(&vm::log_diagram::context(store))))
-            }
+            Panel::Legend => legend::panel(&self.props(diagram::legend::all(
+                &vm::log_diagram::request(store, store.view.sizes.logs),
+            ))),
             Panel::Keys => memo(self.props(!view.prefs.ignores_characters), shortcuts::panel),
             Panel::Script => script::panel(
                 &self.props(vm::menu::script::panel(store.scene(), &store.view)),

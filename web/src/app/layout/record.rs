@@ -8,9 +8,9 @@ use crate::components::widgets::deferred::Redraw;
 use crate::components::widgets::memo::markup;
 use diagram::DiagramVm;
 use model::action::{Lecture, Predict, Select, Study, View};
-use model::store::effect::Effect;
 use model::keyboard::{self, Focus};
 use model::store::Store;
+use model::store::effect::Effect;
 use model::store::fixture::{lesson_files, url_options};
 use model::store::screen::sizes::{MeasuredPane, Size};
 use model::view_model::log_diagram::log_diagram;
@@ -115,7 +115,7 @@ async fn shown(store: &Store, logs: &Rc<DiagramVm>) -> BTreeSet<String> {
     let logs = Rc::new(DiagramVm { legend_link, ..DiagramVm::clone(logs) });
     let html = render(
         store,
-        model::view_model::page::main_pane::MainPaneVm::Lanes(logs),
+        diagram::Marks::Lanes(logs),
         Redraw::AtOnce,
         &dispatch,
         &root,

@@ -6,18 +6,19 @@ use crate::components::widgets::deferred::Redraw;
 use crate::components::widgets::picker::{Picker, picker};
 use crate::components::widgets::props::Props;
 use crate::components::widgets::segmented_control::segmented_control;
+use diagram::Marks;
 use model::i18n::{Locale, keys};
-use model::view_model::page::main_pane::{MainPaneVm, SwitchForm, SwitchVm};
+use model::view_model::page::main_pane::{SwitchForm, SwitchVm};
 use yew::prelude::*;
 
 /// Renders a diagram that takes no input.
-pub(crate) fn still(vm: &MainPaneVm, locale: Locale) -> Html {
+pub(crate) fn still(vm: &Marks, locale: Locale) -> Html {
     let dispatch = Callback::noop();
     match vm {
-        MainPaneVm::Lanes(vm) => {
+        Marks::Lanes(vm) => {
             log_diagram::pane(&Props { vm: vm.clone(), locale, dispatch }, None, Redraw::AtOnce)
         }
-        MainPaneVm::Network(vm) => html! { <NetworkDiagram vm={vm.clone()} {locale} {dispatch} /> },
+        Marks::Network(vm) => html! { <NetworkDiagram vm={vm.clone()} {locale} {dispatch} /> },
     }
 }
 

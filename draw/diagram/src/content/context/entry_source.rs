@@ -1,4 +1,5 @@
 //! Access to the entries of the logs.
+use causes::calls::AtCall;
 use cluster::view::{EntryView, Internals, PlacesView, StorageView};
 use raft_core::{ConfChangeV2, Index, NodeId, Term};
 use std::ops::RangeInclusive;
@@ -69,5 +70,23 @@ impl EntrySource for Lab {
 
     fn committed_term(&self, index: Index) -> Option<Term> {
         self.committed_entry(index).map(|(term, _)| term)
+    }
+}
+
+impl EntrySource for AtCall<'_> {
+    fn in_range(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView> {
+        self.shown(node).map(|it| it.entries(range)).unwrap_or_default()
+    }
+
+    fn storage(&self, node: NodeId) -> Option<StorageView> {
+        self.shown(node)?.storage.clone()
+    }
+
+    fn places(&self, node: NodeId, range: RangeInclusive<Index>) -> Option<PlacesView> {
+        self.shown(node)?.places(range)
+    }
+
+    fn conf_change(&self, node: NodeId, index: Index) -> Option<ConfChangeV2> {
+        self.shown(node)?.source.conf_change(node, index)
     }
 }

@@ -1,10 +1,12 @@
 //! The state of the simulator at one position, and what has led to it.
-use super::{DiagramContext, EntrySource};
-use crate::content::partition::without_quorum;
+use super::entry_source::EntrySource;
+use super::sides::without_quorum;
+use crate::content::context::traffic::Traffic;
 use crate::content::recent::Recent;
 use crate::content::timer::Timer;
-use crate::content::transit::Traffic;
-use causes::evidence::{Delivery, Evidence, Query, Repair, Struck, deliveries};
+use crate::request::Request;
+use crate::request::moment::{Call, Moment};
+use causes::evidence::{Delivery, Evidence, Repair, Struck, deliveries};
 use cluster::ClusterConfig;
 use cluster::event::{Event, LogEvent, NodeEvent, TruncateReason, Violation};
 use cluster::input::LinkSettings;
@@ -13,7 +15,8 @@ use cluster::view::{
     ProgressView, RequestView, StorageView,
 };
 use i18n::{Key, keys};
-use narration::{StepSubject, running_nodes_by_term};
+use narration::format::Depth;
+use narration::running_nodes_by_term;
 use raft_core::{Index, NodeId, ProbeStrategy, StateType, Term};
 use timeline::Timeline;
 use timeline::lab::Lab;
@@ -34,7 +37,7 @@ pub struct RunKind {
 }
 
 impl RunKind {
-    pub fn new(lab: &Lab) -> Self {
+    fn new(lab: &Lab) -> Self {
         RunKind {
             has_state_machines: !matches!(lab, Lab::Interaction(_)),
             is_trace: lab.recording().is_some(),
@@ -64,7 +67,7 @@ pub struct Impairments {
 }
 
 impl Impairments {
-    pub fn of(lab: &Lab) -> Self {
+    fn of(lab: &Lab) -> Self {
         Impairments { slow_disks: status::slow_disks(lab), without_quorum: without_quorum(lab) }
     }
 }
@@ -74,7 +77,7 @@ impl Impairments {
 pub struct LastSent(Vec<((NodeId, NodeId), Index)>);
 
 impl LastSent {
-    pub fn of(lab: &Lab, nodes: &[NodeView]) -> Self {
+    fn of(lab: &Lab, nodes: &[NodeView]) -> Self {
         let rows = nodes.iter().flat_map(|it| it.progress.iter().map(move |row| (it, row)));
         let entry = |(leader, row): (&NodeView, &ProgressView)| {
             ((leader.id, row.follower), status::exchange::last_sent(lab, leader, row))
@@ -104,8 +107,8 @@ pub struct RunContext<'a> {
     pub events: &'a [Event],
     /// The bounds of each log before the last step, if that step changed them without an event.
     pub logs_before: Vec<(NodeId, LogView)>,
-    /// The evidence from the steps since the previous card or key step.
-    pub evidence: Evidence,
+    /// The earlier events that the subject needs.
+    pub evidence: &'a Evidence,
     /// The messages that were delivered in the last step, with their effects.
     pub deliveries: Vec<Delivery>,
     pub probe: ProbeStrategy,
@@ -121,29 +124,70 @@ pub struct RunContext<'a> {
 }
 
 impl<'a> RunContext<'a> {
-    pub(super) fn new(run: &'a Timeline, subject: &StepSubject) -> Self {
-        let (lab, nodes) = (run.lab(), run.lab().nodes());
-        RunContext {
+    pub(super) fn new(request: &'a Request) -> Self {
+        let run = request.run;
+        let (lab, nodes, events) = match &request.moment {
+            Moment::Decision { outcome: Some(it), .. } => (it.lab, it.nodes.clone(), it.events),
+            Moment::AfterStep | Moment::Passing => (run.lab(), run.lab().nodes(), run.events()),
+            _ => (run.lab(), run.lab().nodes(), &[][..]),
+        };
+        let mut context = RunContext {
             last_sent: LastSent::of(lab, &nodes),
             nodes,
-            messages: lab.messages(),
-            traffic: Traffic::new(run),
-            requests: latest_requests(lab),
+            messages: Vec::new(),
+            traffic: Traffic { is_moving: request.clock.is_running, ..Traffic::new(run) },
+            requests: [run.lab().finished_requests(1), run.lab().open_requests()].concat(),
             cuts: status::Links::of(&lab.links()).cuts,
             network_faults: lab.network_faults(),
             impairments: Impairments::of(lab),
-            events: run.events(),
-            logs_before: logs_before_advance(run),
-            evidence: Evidence::find(run, &Query::of_step(run, subject)),
-            deliveries: deliveries(lab, run.events()),
+            events,
+            logs_before: Vec::new(),
+            evidence: &request.evidence,
+            deliveries: Vec::new(),
             probe: lab.probe(),
             election_tick: lab.config().map_or(0, |config| config.election_tick),
             entries: lab,
-            display_ms: lab.now_ms() as f64,
+            display_ms: request.clock.display_ms,
             kind: RunKind::new(lab),
             violations: lab.violations(),
-            recent: Recent::new(run),
+            recent: Recent::new(run, request.earlier),
+        };
+        context.add_moment(run, &request.moment);
+        context
+    }
+
+    /// Adds the messages and the changes that a moment shows.
+    fn add_moment(&mut self, run: &'a Timeline, moment: &Moment<'a>) {
+        match *moment {
+            Moment::AfterStep | Moment::Passing | Moment::Streaming => {
+                self.messages = run.lab().messages();
+                self.deliveries = deliveries(run.lab(), self.events);
+                if matches!(moment, Moment::AfterStep) {
+                    self.logs_before = logs_before_advance(run);
+                }
+                return;
+            }
+            Moment::Still => {}
+            // The events of an outcome can lack those from which a delivery's effect is derived.
+            Moment::Decision { message, .. } => {
+                self.messages = run.lab().messages();
+                self.messages.retain(|it| Some(it.id.0) == message);
+            }
+            Moment::Call(call @ Call { state, .. }) => {
+                let shown = state.found.iter().filter_map(|it| state.shown(it.view.id));
+                self.nodes = shown.map(|it| it.view.clone()).collect();
+                self.events = call.delivery(run.events()).map_or(&[], std::slice::from_ref);
+                self.entries = state;
+                self.requests.clear();
+            }
         }
+        self.traffic.losses.clear();
+    }
+
+    /// Returns whether a node's lane can be opened. Only the etcd view has the three rows, and a
+    /// node of a trace has no WAL.
+    pub(crate) fn has_rows(&self, node: &NodeView, depth: Depth) -> bool {
+        depth == Depth::Etcd && self.places(node.id).is_some()
     }
 
     /// Returns whether the picture sums up several steps and has evidence to show. That evidence
@@ -187,7 +231,7 @@ impl<'a> RunContext<'a> {
     /// caught up, but the leader already counts it.
     pub(crate) fn role_key(&self, node: &NodeView) -> Key {
         let leader = self.leaders().first().copied();
-        let progress = leader.and_then(|leader| DiagramContext::progress_of(leader, node.id));
+        let progress = leader.and_then(|leader| progress_of(leader, node.id));
         match (causes::role::role_key(node), progress) {
             (keys::ROLE_OUTSIDE, Some(progress)) if progress.is_learner => keys::ROLE_LEARNER,
             (keys::ROLE_OUTSIDE, Some(_)) => keys::ROLE_FOLLOWER,
@@ -204,7 +248,7 @@ impl<'a> RunContext<'a> {
     }
 
     /// Returns the running leaders, highest term first. This includes stale leaders.
-    pub fn leaders(&self) -> Vec<&NodeView> {
+    pub(crate) fn leaders(&self) -> Vec<&NodeView> {
         running_nodes_by_term(&self.nodes, |role| role == StateType::Leader)
     }
 
@@ -240,7 +284,7 @@ impl<'a> RunContext<'a> {
 
     /// Returns the contents of a node's `Storage`. If they are unknown, as for a crashed node,
     /// these are the entries of its log that are not unstable.
-    pub fn storage(&self, node: &NodeView) -> StorageView {
+    pub(crate) fn storage(&self, node: &NodeView) -> StorageView {
         self.entries.storage(node.id).unwrap_or_else(|| StorageView {
             first: node.log.first,
             last: node.log.last.min(node.log.unstable_offset.saturating_sub(1)),
@@ -278,7 +322,7 @@ impl<'a> RunContext<'a> {
 /// Returns the bounds of each log before the last step, if an application reported finished work to
 /// raft in that step (as with `Advance`). Otherwise returns nothing. The bounds are needed because
 /// no event records how such a report changes `unstable` and `applied`.
-pub fn logs_before_advance(timeline: &Timeline) -> Vec<(NodeId, LogView)> {
+fn logs_before_advance(timeline: &Timeline) -> Vec<(NodeId, LogView)> {
     let is_advance = |event: &Event| matches!(event, Event::Node(NodeEvent::StageDone { stage: HostStage::Advance | HostStage::Respond, work, .. }) if !work.heartbeats_only);
     let has_advanced = timeline.events().iter().any(is_advance);
     let before = has_advanced.then(|| timeline.previous_lab()).flatten();
@@ -286,7 +330,7 @@ pub fn logs_before_advance(timeline: &Timeline) -> Vec<(NodeId, LogView)> {
     nodes.iter().map(|node| (node.id, node.log)).collect()
 }
 
-/// Returns the request that ended last, followed by the open ones.
-pub fn latest_requests(lab: &Lab) -> Vec<RequestView> {
-    [lab.finished_requests(1), lab.open_requests()].concat()
+/// Returns a leader's `Progress` for a follower.
+pub fn progress_of(leader: &NodeView, follower: NodeId) -> Option<&ProgressView> {
+    leader.progress.iter().find(|progress| progress.follower == follower)
 }

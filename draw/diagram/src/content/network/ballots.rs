@@ -1,9 +1,9 @@
 //! The responses that the candidates have counted.
-use crate::content::context::DiagramContext;
+use crate::content::context::Context;
 use crate::content::labels;
 use crate::content::palette::Palette;
 use crate::content::style::Hue;
-use crate::content::subject::Layer;
+use crate::request::look::Layer;
 use causes::evidence::{Decision, Outcome, Part};
 use cluster::event::{Event, NodeEvent};
 use cluster::view::NodeView;
@@ -20,7 +20,7 @@ pub(crate) struct Ballot {
     pub hue: Hue,
 }
 
-pub(super) fn ballots(context: &DiagramContext, palette: &Palette) -> Vec<Ballot> {
+pub(super) fn ballots(context: &Context, palette: &Palette) -> Vec<Ballot> {
     let mut ballots = Vec::new();
     for node in &context.run.nodes {
         let of_others = responses(context, node).into_iter().filter(|(voter, _)| *voter != node.id);
@@ -37,10 +37,10 @@ pub(super) fn ballots(context: &DiagramContext, palette: &Palette) -> Vec<Ballot
 }
 
 /// Returns the voters that the picture shows for a node, and whether each has granted its vote.
-pub(super) fn responses(context: &DiagramContext, node: &NodeView) -> Vec<(NodeId, bool)> {
+pub(super) fn responses(context: &Context, node: &NodeView) -> Vec<(NodeId, bool)> {
     match node.role {
-        _ if !node.up || !context.lesson.disclosure.shows(Layer::Voters) => Vec::new(),
-        StateType::Candidate | StateType::PreCandidate => labels::ballots(context.depth, node),
+        _ if !node.up || !context.shows(Layer::Voters) => Vec::new(),
+        StateType::Candidate | StateType::PreCandidate => labels::ballots(context.look.depth, node),
         StateType::Leader => winning_votes(context, node),
         StateType::Follower => Vec::new(),
     }
@@ -48,7 +48,7 @@ pub(super) fn responses(context: &DiagramContext, node: &NodeView) -> Vec<(NodeI
 
 /// Returns true for every second candidate. Its votes need another look, because the candidates of
 /// one term have the same colour.
-pub(super) fn is_rival(context: &DiagramContext, node: &NodeView) -> bool {
+pub(super) fn is_rival(context: &Context, node: &NodeView) -> bool {
     let campaigns =
         |it: &&NodeView| it.up && matches!(it.role, StateType::Candidate | StateType::PreCandidate);
     let place = context.run.nodes.iter().filter(campaigns).position(|it| it.id == node.id);
@@ -57,7 +57,7 @@ pub(super) fn is_rival(context: &DiagramContext, node: &NodeView) -> bool {
 
 /// Returns the votes that have elected a leader, if the picture is about that moment. The leader
 /// itself has forgotten them.
-fn winning_votes(context: &DiagramContext, leader: &NodeView) -> Vec<(NodeId, bool)> {
+fn winning_votes(context: &Context, leader: &NodeView) -> Vec<(NodeId, bool)> {
     let is_win = |event: &Event| matches!(event, Event::Node(NodeEvent::RoleChanged { node, .. }) if *node == leader.id);
     let evidence = &context.run.evidence;
     if !evidence.is_summary && !context.run.events.iter().any(is_win) {

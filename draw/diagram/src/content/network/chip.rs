@@ -1,10 +1,10 @@
 //! What a message carries, in a word or two.
+use crate::content::context::traffic::MessageState;
 use crate::content::labels::{self, range};
 use crate::content::message_label::{only_carries_term, only_value};
 use crate::content::message_look::MessageStyle;
 use crate::content::palette::Palette;
 use crate::content::style::Hue;
-use crate::content::transit::MessageState;
 use cluster::view::{MessageView, NodeView};
 use i18n::{Depth, Locale, args, keys};
 use raft_core::{MessageType, ProbeStrategy};

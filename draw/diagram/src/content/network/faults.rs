@@ -1,5 +1,6 @@
 //! The faults of the links, and the words for them.
-use crate::content::context::{DiagramContext, link_settings};
+use crate::content::context::Context;
+use crate::content::context::run::link_settings;
 use crate::content::labels;
 use cluster::ClusterConfig;
 use cluster::input::LinkSettings;
@@ -24,7 +25,7 @@ pub(crate) struct Faults {
 }
 
 impl Faults {
-    pub(super) fn new(context: &DiagramContext) -> Self {
+    pub(super) fn new(context: &Context) -> Self {
         let run = &context.run;
         let mut faults = Faults {
             cuts: run.cuts.clone(),
@@ -47,8 +48,7 @@ impl Faults {
             }
         }
         faults.notes.retain(|(it, notes)| !notes.is_empty() && !run.cuts.contains(it));
-        // A lesson's author chooses the delays only for the timing of its cards.
-        let default = if context.lesson.is_open || usual == LinkSettings::default() {
+        let default = if context.details.hides_link_settings || usual == LinkSettings::default() {
             run.kind.link_settings
         } else {
             link_settings(&ClusterConfig::default())
@@ -89,7 +89,7 @@ impl Faults {
 }
 
 /// Describes each of the `own` settings that differs from the `usual` one.
-fn differences(context: &DiagramContext, own: LinkSettings, usual: LinkSettings) -> Vec<String> {
+fn differences(context: &Context, own: LinkSettings, usual: LinkSettings) -> Vec<String> {
     let mut notes = Vec::new();
     if own.delay_ms != usual.delay_ms {
         let ms = labels::range(own.delay_ms.unwrap_or_default());

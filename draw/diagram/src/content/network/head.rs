@@ -1,19 +1,18 @@
 //! What is written beside a node if the network has the whole pane: its role, and its vote or the
 //! votes that it has collected.
 use super::ballots::{is_rival, responses};
-use super::node::fault;
-use crate::content::context::DiagramContext;
+use crate::content::context::Context;
 use crate::content::head::answer;
-use crate::content::inspected::Target;
 use crate::content::labels;
 use crate::content::style::RoleStyle;
-use crate::content::subject::Layer;
 use crate::content::values::Value;
+use crate::request::inspected::Target;
+use crate::request::look::Layer;
 use causes::why::Variable;
 use cluster::event::{Event, NodeEvent};
 use cluster::rule::Rule;
 use cluster::view::NodeView;
-use i18n::{args, keys};
+use i18n::{Key, args, keys};
 use raft_core::{NONE, NodeId, StateType};
 
 pub(crate) struct Head {
@@ -53,16 +52,16 @@ pub(crate) struct Slots {
 }
 
 impl Head {
-    pub(super) fn new(context: &DiagramContext, node: &NodeView, title: &str) -> Self {
-        let disclosure = context.lesson.disclosure;
+    pub(super) fn new(context: &Context, node: &NodeView, title: &str) -> Self {
+        let disclosure = context.disclosure;
         let responses = responses(context, node);
         let voters = |is_granted: bool| {
             Vec::from_iter(responses.iter().filter(|it| it.1 == is_granted).map(|it| it.0))
         };
-        let style = RoleStyle::of_node(context, node);
+        let style = context.role_style(node);
         let campaigns = matches!(style, RoleStyle::Candidate | RoleStyle::PreCandidate);
         let has_slots = disclosure.verdicts
-            && disclosure.shows(Layer::Voters)
+            && context.shows(Layer::Voters)
             && (campaigns || !responses.is_empty());
         let slots = if has_slots { slots(context, node, &voters(true)) } else { Vec::new() };
         let votes = match &slots[..] {
@@ -94,7 +93,7 @@ impl Head {
 
 impl Line {
     /// Returns the line as a sentence, unless the node's tooltip already says the same.
-    fn spoken(&self, context: &DiagramContext) -> Option<String> {
+    fn spoken(&self, context: &Context) -> Option<String> {
         let words = match self {
             Line::Role(_) => return None,
             Line::Slots(Slots { half, needed, voters, .. }) => {
@@ -112,7 +111,7 @@ impl Line {
     }
 }
 
-fn role(context: &DiagramContext, node: &NodeView) -> Value {
+fn role(context: &Context, node: &NodeView) -> Value {
     let is_change = |event: &Event| matches!(event, Event::Node(NodeEvent::RoleChanged { node: id, .. }) if *id == node.id);
     Value {
         text: context.text(context.run.role_key(node)),
@@ -122,7 +121,7 @@ fn role(context: &DiagramContext, node: &NodeView) -> Value {
 }
 
 /// Returns a row of slots for each set of voters of which a candidate needs a quorum.
-fn slots(context: &DiagramContext, node: &NodeView, granted: &[NodeId]) -> Vec<Slots> {
+fn slots(context: &Context, node: &NodeView, granted: &[NodeId]) -> Vec<Slots> {
     let (config, rules) = (&node.config, context.run.kind.rules);
     let row = |half: String, members: &[NodeId]| {
         // The candidate's own vote comes first, so that it keeps its slot.
@@ -145,7 +144,7 @@ fn slots(context: &DiagramContext, node: &NodeView, granted: &[NodeId]) -> Vec<S
     ]
 }
 
-fn count(context: &DiagramContext, slots: &Slots) -> Vec<String> {
+fn count(context: &Context, slots: &Slots) -> Vec<String> {
     let key = if slots.is_pre_vote {
         keys::PICTURE_RING_HAS_PRE_VOTES
     } else {
@@ -155,9 +154,9 @@ fn count(context: &DiagramContext, slots: &Slots) -> Vec<String> {
     vec![context.fill(key, args), context.fill(keys::PICTURE_COUNT_NEEDS, args)]
 }
 
-fn vote(context: &DiagramContext, node: &NodeView, style: RoleStyle) -> Option<Vec<String>> {
+fn vote(context: &Context, node: &NodeView, style: RoleStyle) -> Option<Vec<String>> {
     let keys: &[_] = match node.vote {
-        _ if !node.up || !context.lesson.disclosure.shows(Layer::Voters) => return None,
+        _ if !node.up || !context.shows(Layer::Voters) => return None,
         NONE if style == RoleStyle::Learner => return None,
         NONE => &[keys::PICTURE_HEAD_NOT_VOTED],
         vote if vote == node.id => &[keys::PICTURE_RING_OWN_VOTE],
@@ -166,7 +165,7 @@ fn vote(context: &DiagramContext, node: &NodeView, style: RoleStyle) -> Option<V
     Some(keys.iter().map(|key| context.fill(*key, args![vote = node.vote])).collect())
 }
 
-fn status(context: &DiagramContext, node: &NodeView) -> Option<Line> {
+fn status(context: &Context, node: &NodeView) -> Option<Line> {
     if let Some(mut answer) = answer(context, node.id) {
         return Some(Line::Status { words: answer.wordings.pop()?, is_lit: answer.is_lit });
     }
@@ -174,8 +173,21 @@ fn status(context: &DiagramContext, node: &NodeView) -> Option<Line> {
     Some(Line::Status { words, is_lit: false })
 }
 
-fn denials(context: &DiagramContext, voters: &[NodeId]) -> Option<Line> {
+fn denials(context: &Context, voters: &[NodeId]) -> Option<Line> {
     let args = args![nodes = labels::nodes(context.locale, voters), count = voters.len()];
     let keys = [keys::PICTURE_RING_DENIED_BY, keys::PICTURE_RING_DENIALS];
     (!voters.is_empty()).then(|| Line::Denials(keys.map(|key| context.fill(key, args)).to_vec()))
+}
+
+/// Returns the name of the fault that slows a running node, if it has one.
+pub(super) fn fault(context: &Context, node: &NodeView) -> Option<Key> {
+    if node.paused {
+        Some(keys::FOLD_PAUSED)
+    } else if node.host.disk_stalled {
+        Some(keys::PICTURE_HEAD_STALLED)
+    } else if context.run.impairments.slow_disks.contains(&node.id) {
+        Some(keys::PICTURE_HEAD_SLOW_DISK)
+    } else {
+        None
+    }
 }

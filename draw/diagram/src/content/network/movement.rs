@@ -1,12 +1,17 @@
 //! The parts of the network that move with the clock: the messages and the election timers.
 use super::chip::{Chip, ChipWriter};
-use crate::content::context::DiagramContext;
+use crate::content::context::Context;
+use crate::content::context::traffic::MessageState;
+use crate::content::context::traffic::Schedule;
+use crate::content::context::traffic::Traffic;
+use crate::content::context::traffic::Transit;
 use crate::content::message_look::title;
 use crate::content::palette::Palette;
 use crate::content::style::RoleStyle;
-use crate::content::subject::{Layer, Layers};
 use crate::content::timer::Timer;
-use crate::content::transit::{MessageState, Schedule, Traffic, Transit, most_important};
+use crate::content::transit::most_important;
+use crate::request::look::Layer;
+use crate::request::look::Layers;
 use cluster::view::NodeView;
 use i18n::Locale;
 use raft_core::{MessageType, NodeId};
@@ -71,14 +76,14 @@ impl Movement {
         self
     }
 
-    pub(super) fn of_context(context: &DiagramContext, palette: &Palette) -> Self {
-        let (run, disclosure) = (&context.run, context.lesson.disclosure);
+    pub(super) fn of_context(context: &Context, palette: &Palette) -> Self {
+        let run = &context.run;
         let writer = ChipWriter {
             locale: context.locale,
             nodes: &run.nodes,
             palette,
             probe: run.probe,
-            shows_commands: disclosure.shows(Layer::Commands),
+            shows_commands: context.shows(Layer::Commands),
         };
         let mut transits = most_important(context, MAX_MESSAGES);
         transits.retain(|it| it.is_narrated || it.state != MessageState::Delivered);
@@ -90,8 +95,7 @@ impl Movement {
             flight
         };
         let has_timer = |node: &&NodeView| {
-            disclosure.shows(Layer::Election)
-                && RoleStyle::of_node(context, node) != RoleStyle::Learner
+            context.shows(Layer::Election) && context.role_style(node) != RoleStyle::Learner
         };
         Movement {
             flights: transits.iter().map(flight).collect(),

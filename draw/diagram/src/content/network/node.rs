@@ -1,11 +1,13 @@
 //! What the drawing says of one node: its name, its term, and its tag or its head.
 use super::head::Head;
-use crate::content::context::{DiagramContext, NetworkShare};
+use super::head::fault;
+use crate::content::context::Context;
 use crate::content::labels;
 use crate::content::palette::Palette;
 use crate::content::style::{Hue, RoleStyle};
+use crate::request::network::NetworkShare;
 use cluster::view::NodeView;
-use i18n::{Key, args, keys};
+use i18n::{args, keys};
 use raft_core::{NodeId, StateType, Term};
 
 pub(crate) struct Node {
@@ -26,7 +28,7 @@ pub(crate) struct Node {
 }
 
 impl Node {
-    pub(super) fn new(context: &DiagramContext, node: &NodeView, palette: &Palette) -> Self {
+    pub(super) fn new(context: &Context, node: &NodeView, palette: &Palette) -> Self {
         let role = context.text(context.run.role_key(node));
         let args = args![node = node.id, role, term = node.term];
         let state = if node.up { keys::PICTURE_HEAD_TERM } else { keys::FOLD_DOWN };
@@ -39,7 +41,7 @@ impl Node {
             state: context.fill(state, args),
             tags: if node.up { tags(context, node) } else { Vec::new() },
             head: has_head.then(|| Head::new(context, node, &title)),
-            style: RoleStyle::of_node(context, node),
+            style: context.role_style(node),
             hue: palette.hue(node.term),
             is_selected: context.selection.node == Some(node.id),
             title,
@@ -47,10 +49,10 @@ impl Node {
     }
 }
 
-fn tags(context: &DiagramContext, node: &NodeView) -> Vec<Vec<String>> {
+fn tags(context: &Context, node: &NodeView) -> Vec<Vec<String>> {
     let mut tags = match node.role {
         StateType::Leader => vec![vec![context.text(keys::PICTURE_RING_LEADER)]],
-        StateType::Candidate | StateType::PreCandidate if context.lesson.disclosure.verdicts => {
+        StateType::Candidate | StateType::PreCandidate if context.disclosure.verdicts => {
             counts(context, node)
         }
         _ => Vec::new(),
@@ -64,8 +66,8 @@ fn tags(context: &DiagramContext, node: &NodeView) -> Vec<Vec<String>> {
 }
 
 /// In a joint configuration, the total does not show which half is short.
-fn counts(context: &DiagramContext, node: &NodeView) -> Vec<Vec<String>> {
-    let ballots = labels::ballots(context.depth, node);
+fn counts(context: &Context, node: &NodeView) -> Vec<Vec<String>> {
+    let ballots = labels::ballots(context.look.depth, node);
     let share = |key, voters: &[NodeId]| {
         let have = voters.iter().filter(|voter| ballots.contains(&(**voter, true))).count();
         context.fill(key, args![have, all = voters.len()])
@@ -74,7 +76,7 @@ fn counts(context: &DiagramContext, node: &NodeView) -> Vec<Vec<String>> {
         StateType::PreCandidate => keys::PICTURE_RING_PRE_VOTES,
         _ => keys::PICTURE_RING_VOTES,
     };
-    let total = labels::votes(context.locale, context.depth, node);
+    let total = labels::votes(context.locale, context.look.depth, node);
     let short = share(short_key, &Vec::from_iter(status::voters(node)));
     let mut counts = vec![vec![total.clone()], vec![short]];
     if !node.config.voters_outgoing.is_empty() {
@@ -83,16 +85,4 @@ fn counts(context: &DiagramContext, node: &NodeView) -> Vec<Vec<String>> {
         counts.insert(0, vec![total, old, new]);
     }
     counts
-}
-
-pub(super) fn fault(context: &DiagramContext, node: &NodeView) -> Option<Key> {
-    if node.paused {
-        Some(keys::FOLD_PAUSED)
-    } else if node.host.disk_stalled {
-        Some(keys::PICTURE_HEAD_STALLED)
-    } else if context.run.impairments.slow_disks.contains(&node.id) {
-        Some(keys::PICTURE_HEAD_SLOW_DISK)
-    } else {
-        None
-    }
 }

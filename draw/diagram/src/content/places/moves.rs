@@ -1,6 +1,6 @@
 //! What a step moves between the rows of an opened lane.
 use super::{Row, STORAGE, State, UNSTABLE};
-use crate::content::context::DiagramContext;
+use crate::content::context::Context;
 use crate::content::index_set::Span;
 use crate::content::labels;
 use cluster::event::{Event, MachineEvent, NodeEvent};
@@ -37,7 +37,7 @@ enum Load {
 
 impl Move {
     /// Returns the last move that the step has made between the rows of a node.
-    pub(super) fn of_step(context: &DiagramContext, node: &NodeView, rows: &[Row]) -> Option<Self> {
+    pub(super) fn of_step(context: &Context, node: &NodeView, rows: &[Row]) -> Option<Self> {
         let wal = rows.len() - 1;
         let of_event = |event: &Event| {
             let (kind, key, load) = action(event, node, rows[STORAGE].span)?;

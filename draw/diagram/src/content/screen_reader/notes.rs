@@ -1,7 +1,7 @@
 //! The sentences about a node's faults, and about everything that is drawn around its log.
 use crate::content::backoff::Probes;
 use crate::content::caption::Anchor;
-use crate::content::context::DiagramContext;
+use crate::content::context::Context;
 use crate::content::deleted::Deleted;
 use crate::content::entries::Entry;
 use crate::content::labels;
@@ -17,7 +17,7 @@ use i18n::{args, keys};
 const MAX_DELETED: usize = 12;
 
 /// Returns a sentence for each fault of a node's links and its machine.
-pub(super) fn faults(context: &DiagramContext, node: &NodeView) -> Vec<String> {
+pub(super) fn faults(context: &Context, node: &NodeView) -> Vec<String> {
     let links = [
         ((true, true), keys::SPOKEN_CUT_OFF),
         ((true, false), keys::SPOKEN_CANNOT_SEND),
@@ -74,13 +74,13 @@ pub(super) fn notes(picture: &Picture, lane: &Lane, node: &NodeView) -> Vec<Stri
     notes
 }
 
-fn rejected_indexes(context: &DiagramContext, backoff: &Probes) -> String {
+fn rejected_indexes(context: &Context, backoff: &Probes) -> String {
     let indexes = Vec::from_iter(backoff.rejected.iter().map(u64::to_string));
     let list = indexes.join(&context.text(keys::WORD_LIST));
     context.fill(keys::SPOKEN_REJECTED_AT, args![list])
 }
 
-fn deleted_entries(context: &DiagramContext, deleted: &Deleted) -> Vec<String> {
+fn deleted_entries(context: &Context, deleted: &Deleted) -> Vec<String> {
     let key = match (deleted.is_stale, deleted.is_lost) {
         (true, _) => keys::SPOKEN_STALE,
         (_, true) => keys::SPOKEN_LOST,
@@ -97,7 +97,7 @@ fn deleted_entries(context: &DiagramContext, deleted: &Deleted) -> Vec<String> {
 }
 
 /// Returns a sentence for each row of an opened lane, for its HardState and for its move.
-fn three_rows(context: &DiagramContext, places: &Places) -> Vec<String> {
+fn three_rows(context: &Context, places: &Places) -> Vec<String> {
     let describe = |(entry, state): &(Entry, State)| {
         let key = match state {
             State::Current if entry.is_synced => keys::SPOKEN_PLACE_ENTRY,

@@ -2,9 +2,9 @@
 //!
 //! The result depends only on the pane and on the number of nodes, so nothing moves during a run.
 use super::{INSET, LARGE_DISTANCE, LARGE_RADIUS, Ring, Way, least_distance, places};
-use crate::content::context::Audience;
 use crate::layout::geometry::{PaneSize, Point, Rect};
 use crate::layout::scale::Scale;
+use crate::request::Audience;
 use raft_core::NodeId;
 
 /// The height of one line of a head.

@@ -58,7 +58,7 @@ pub(super) struct Growth {
 
 /// Only the lanes of the Storage diagram grow, because the cards of a stretch have equal cells.
 pub(super) fn growth(demand: &Demand, row: usize, arrangement: Arrangement, spare: i32) -> Growth {
-    if !demand.is_storage || demand.lanes[row].is_thin {
+    if !demand.rules.is_storage || demand.lanes[row].is_thin {
         return Growth::default();
     }
     // In a wide lane, the gap under each row grows too, and so do three gaps at the boxes. Only the
@@ -72,7 +72,8 @@ pub(super) fn growth(demand: &Demand, row: usize, arrangement: Arrangement, spar
 impl Builder<'_> {
     pub(super) fn opened(&mut self, growth: i32) {
         let form = self.arrangement.lane;
-        let is_tight = form == LaneForm::Low || form == LaneForm::Narrow && self.demand.is_storage;
+        let is_tight =
+            form == LaneForm::Low || form == LaneForm::Narrow && self.demand.rules.is_storage;
         if self.arrangement.cell == CellSize::Full {
             self.rows.cell_height = FULL_CELL_HEIGHT;
         } else if is_tight {
@@ -85,7 +86,7 @@ impl Builder<'_> {
             LaneForm::Narrow => self.narrow_opened(),
         }
         self.y += match form {
-            _ if !self.demand.is_focused => LABEL_REACH.0,
+            _ if !self.demand.rules.is_focused => LABEL_REACH.0,
             LaneForm::Tall | LaneForm::Medium => LANE_GAP,
             LaneForm::Low | LaneForm::Narrow => HAIRLINE,
         };
@@ -154,7 +155,7 @@ impl Builder<'_> {
         let top = self.take(TIGHT_GAP) + TIGHT_GAP;
         let wal = Point::new(self.rows.values[0].x, self.take(line) + line / 2);
         let tops = self.add_wal_rows(unstable, TIGHT_GAP);
-        let hard_state = if self.demand.is_storage {
+        let hard_state = if self.demand.rules.is_storage {
             self.rows.ready = Some(name);
             wal
         } else {

@@ -1,6 +1,5 @@
 //! The rows of a thin line.
 use super::{Builder, HAIRLINE, LABEL_REACH};
-use crate::content::policy::Policy;
 use crate::layout::arrangement::LaneForm;
 
 /// The height of the cells, the distance from one bar to the next, and the margin under the bars.
@@ -14,11 +13,11 @@ impl Builder<'_> {
     pub(super) fn thin(&mut self, has_label_below: bool) {
         let is_narrow = self.arrangement.lane == LaneForm::Narrow;
         // During a repair, lines are thin only because the height is needed.
-        let label_gap = if self.demand.policy == Policy::Repair { HAIRLINE } else { LABEL_GAP };
+        let label_gap = if self.demand.rules.holds_repair { HAIRLINE } else { LABEL_GAP };
         if self.rows.has_label_room && !is_narrow {
             self.y += label_gap;
         }
-        let (height, bar_pitch, margin) = if self.demand.is_focused { TIGHT } else { USUAL };
+        let (height, bar_pitch, margin) = if self.demand.rules.is_focused { TIGHT } else { USUAL };
         // In a narrow pane, the text is above the cells.
         let top = self.take(if is_narrow { height } else { 0 });
         self.rows.cell_height = height;

@@ -109,7 +109,7 @@ impl Builder<'_> {
     fn add_tall_strip(&mut self) {
         let (is_etcd, is_tall) = (self.demand.is_etcd, self.arrangement.lane == LaneForm::Tall);
         let top = self.take(match is_tall {
-            true if is_etcd || !self.demand.policy.is_card() => STRIP_HEIGHT,
+            true if is_etcd || !self.demand.rules.is_tight => STRIP_HEIGHT,
             false if self.rows.has_label_room => STRIP_MARGIN,
             _ => TALL_ARC_ROOM,
         });

@@ -1,11 +1,11 @@
 //! Draws the messages and the election timers at any virtual time.
 use super::links;
+use crate::content::context::traffic::MessageState;
 use crate::content::message_look::{MarkerKind, MessageStyle};
 use crate::content::network::Network;
 use crate::content::network::chip::{Chip, Sign};
 use crate::content::network::faults::Direction;
 use crate::content::network::movement::{Flight, Movement};
-use crate::content::transit::MessageState;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::ring::{ARROW_LENGTH, ChipWays, Ring, Way, nearest};
 use crate::layout::vector::Vector;

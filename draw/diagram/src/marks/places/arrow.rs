@@ -52,7 +52,7 @@ pub(super) fn draw(
     if let Some(text) = label(canvas, placed, moved, Point { x, ..tip }, start_y) {
         // On a card, yellow is for the values that the text names.
         let group = Group::new(Role::Move, 1);
-        let is_plain = placed.picture.is_card();
+        let is_plain = placed.picture.is_tight();
         canvas.add(if is_plain { group.text(ink::STRONG, text) } else { group.lit_text(text) });
     }
     x

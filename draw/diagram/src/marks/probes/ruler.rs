@@ -2,11 +2,12 @@
 //! reason why there is no backoff.
 use super::{LARGE, Line, Placed};
 use crate::content::labels;
-use crate::content::probes::{NoBackoff, ProbesContext};
+use crate::content::probes::ProbesContext;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::probes::{BUTTON_HEIGHT, LINE, MARGIN, ProbesLayout};
 use crate::marks::canvas::Canvas;
 use crate::marks::mark::{Group, Role, Target, Text, ink};
+use crate::request::backoff::NoBackoff;
 use font::Font;
 use i18n::{args, keys};
 

@@ -1,6 +1,6 @@
 //! Tests of the network as the diagram of the main pane.
 use super::*;
-use crate::highlights::LessonHighlight;
+use crate::request::highlights::Highlight;
 use causes::why::{Variable, Watch};
 
 const PRESENTED: PaneSize = PaneSize::new(1280.0, 570.0);
@@ -16,22 +16,22 @@ const PANES: [(PaneSize, Audience, usize); 6] = [
     (PHONE, Audience::Desk, 5),
 ];
 
-fn alone(run: &Timeline, audience: Audience) -> DiagramContext<'_> {
-    let mut context = DiagramContext::in_view(run, Depth::Paper);
-    (context.audience, context.network.share) = (audience, NetworkShare::Everything);
-    context
+fn alone(run: &Timeline, audience: Audience) -> Request<'_> {
+    let mut request = in_view(run, Depth::Paper);
+    (request.audience, request.network.share) = (audience, NetworkShare::Everything);
+    request
 }
 
-/// Draws `context` in one of the panes, and returns what is false, missing or overlaps.
-pub(super) fn faults(run: &Timeline, context: &mut DiagramContext) -> Vec<String> {
+/// Draws `request` in one of the panes, and returns what is false, missing or overlaps.
+pub(super) fn faults(run: &Timeline, request: &mut Request) -> Vec<String> {
     let (size, audience, most_nodes) = PANES[run.position() % PANES.len()];
-    (context.audience, context.network.share) = (audience, NetworkShare::Everything);
-    let vm = network(context, size);
+    (request.audience, request.network.share) = (audience, NetworkShare::Everything);
+    let vm = draw_network(request, size);
     let mut faults = overlaps::faults_of_network(&vm);
-    if context.locale == Locale::EN {
-        faults.extend(oracle::network::faults(run, context.depth, &vm));
+    if request.locale == Locale::EN {
+        faults.extend(oracle::network::faults(run, request.look.depth, &vm));
     }
-    let nodes = &context.run.nodes;
+    let nodes = &request.run.lab().nodes();
     let has_head =
         |id| vm.labels.all(Role::Head).chain(vm.labels.all(Role::Slot)).any(|it| it.id == id);
     if nodes.len() <= most_nodes && !nodes.iter().all(|node| !node.up || has_head(node.id)) {
@@ -59,7 +59,7 @@ fn head(vm: &NetworkVm, node: u64) -> String {
 #[test]
 fn a_split_vote_has_the_roles_the_slots_the_votes_and_the_denials() {
     let run = run_to_end(SPLIT_VOTE);
-    let vm = network(&alone(&run, Audience::Room), PRESENTED);
+    let vm = draw_network(&alone(&run, Audience::Room), PRESENTED);
     let heads = [
         "Candidate | n1 | n5 | _ | 2 votes, needs 3 | denied by n2, n4",
         "Follower | voted for n4",
@@ -79,7 +79,7 @@ fn a_split_vote_has_the_roles_the_slots_the_votes_and_the_denials() {
 #[test]
 fn the_oracle_rejects_the_heads_of_another_step() {
     let mut run = run_to_end(SPLIT_VOTE);
-    let vm = network(&alone(&run, Audience::Room), PRESENTED);
+    let vm = draw_network(&alone(&run, Audience::Room), PRESENTED);
     for node in [1, 2] {
         push_input(&mut run, Input::Node(node, NodeInput::Campaign));
     }
@@ -115,7 +115,7 @@ fn the_slots_follow_pre_vote_a_joint_configuration_and_a_smaller_quorum() {
     ];
     for (script, expected) in cases {
         let run = run_to_end(script);
-        let vm = network(&alone(&run, Audience::Desk), LAPTOP);
+        let vm = draw_network(&alone(&run, Audience::Desk), LAPTOP);
         assert_eq!(head(&vm, 4), expected);
         assert_eq!(oracle::network::faults(&run, Depth::Paper, &vm), [""; 0]);
     }
@@ -124,12 +124,12 @@ fn the_slots_follow_pre_vote_a_joint_configuration_and_a_smaller_quorum() {
 #[test]
 fn presented_with_five_nodes_every_text_has_19_px_and_nothing_moves() {
     let mut run = run_to_end("cluster nodes=5 seed=1\nrun 1416ms\ncrash 3\ncampaign 1\ncampaign 4");
-    let first = network(&alone(&run, Audience::Room), PRESENTED);
+    let first = draw_network(&alone(&run, Audience::Room), PRESENTED);
     while run.lab().now_ms() < 4_000 {
         push_input(&mut run, Input::Next);
-        let mut context = alone(&run, Audience::Room);
-        context.locale = [Locale::EN, Locale::ZH][run.position() % 2];
-        let vm = network(&context, PRESENTED);
+        let mut request = alone(&run, Audience::Room);
+        request.locale = [Locale::EN, Locale::ZH][run.position() % 2];
+        let vm = draw_network(&request, PRESENTED);
         assert_eq!((&vm.centres, vm.ground.scale), (&first.centres, first.ground.scale));
         let groups = [&*vm.ground, still(&vm), &*vm.labels].into_iter().flat_map(|it| &it.groups);
         for text in groups.flat_map(Group::texts) {
@@ -151,7 +151,7 @@ fn each_head_is_beside_its_node_at_any_width_of_a_presentation() {
     let run = run_to_end("cluster nodes=5 seed=3\ncampaign 1\nrun 500ms");
     for width in 1270..1290 {
         let size = PaneSize { width: width.into(), ..PRESENTED };
-        let vm = network(&alone(&run, Audience::Room), size);
+        let vm = draw_network(&alone(&run, Audience::Room), size);
         for (node, centre) in &vm.centres {
             let mut texts =
                 vm.labels.all(Role::Head).filter(|it| it.id == *node).flat_map(Group::texts);
@@ -164,20 +164,22 @@ fn each_head_is_beside_its_node_at_any_width_of_a_presentation() {
 fn a_lost_message_says_so_even_if_it_is_not_narrated() {
     let mut run = run_to_end("cluster nodes=5 seed=3\npartition (1,2) (3,4,5)\ncampaign 1");
     step_until_event(&mut run, |it| matches!(it, Event::Network(NetworkEvent::Lost { .. })));
-    let mut context = alone(&run, Audience::Room);
-    context.narrated.message = None;
-    let chips = chips(&network(&context, PRESENTED));
+    let mut request = alone(&run, Audience::Room);
+    request.narrated.message = None;
+    let chips = chips(&draw_network(&request, PRESENTED));
     assert_eq!(chips.iter().filter(|it| *it == "lost").count(), 3, "{chips:?}");
 }
 
 #[test]
 fn a_question_hides_the_slots_and_the_counts_also_from_screen_readers() {
     let run = run_to_end(SPLIT_VOTE);
-    for quiz in [Quiz::LessonAsks, Quiz::PredictAsks] {
-        let mut context = alone(&run, Audience::Desk);
-        context.lesson.disclosure = Disclosure::new(quiz, Layers::ALL);
-        context.lesson.highlights.nodes = vec![(4, LessonHighlight::Picked)];
-        let vm = network(&context, LAPTOP);
+    for disclosure in
+        [Disclosure::NO_VERDICTS, Disclosure { leftovers: false, ..Disclosure::NO_VERDICTS }]
+    {
+        let mut request = alone(&run, Audience::Desk);
+        request.disclosure = disclosure;
+        request.highlights.nodes = vec![(4, Highlight::Picked)];
+        let vm = draw_network(&request, LAPTOP);
         assert_eq!(head(&vm, 4), "Candidate | selected | denied by n1, n5");
         assert_eq!(vm.options[0].summary, "n1: Candidate, term 2. denied by n2, n4.");
     }
@@ -186,9 +188,9 @@ fn a_question_hides_the_slots_and_the_counts_also_from_screen_readers() {
 #[test]
 fn a_click_on_a_role_or_on_the_term_of_the_selected_node_asks_why() {
     let run = run_to_end(SPLIT_VOTE);
-    let mut context = alone(&run, Audience::Desk);
-    (context.selection.offers_why, context.selection.node) = (true, Some(2));
-    let vm = network(&context, LAPTOP);
+    let mut request = alone(&run, Audience::Desk);
+    (request.selection.offers_why, request.selection.node) = (true, Some(2));
+    let vm = draw_network(&request, LAPTOP);
     let targets = vm.ground.groups.iter().chain(&vm.labels.groups).filter_map(|it| it.target);
     let asked = Vec::from_iter(targets.filter(|it| matches!(it, Target::Why(_))));
     let role = |node| Watch { node, variable: Variable::Role };

@@ -50,7 +50,7 @@ pub(crate) fn propose(store: &mut Store) {
 pub(crate) fn find_evidence(store: &mut Store) {
     const FRAMES: usize = 200;
     for _ in 0..FRAMES {
-        black_box(log_diagram::context(store).run.evidence);
+        black_box(log_diagram::request(store, store.view.sizes.logs).evidence);
     }
 }
 

@@ -1,7 +1,7 @@
 //! Which diagram the main pane shows, and of which nodes.
 
 use super::lines::{LineWriter, Lines};
-use diagram::subject::Diagram;
+use diagram::request::look::Diagram;
 use raft_core::NodeId;
 use script::DiagramCue;
 

@@ -39,6 +39,10 @@ impl LineWriter {
         }
     }
 
+    pub(crate) fn into_list(self) -> Vec<String> {
+        self.0.lines().map(str::to_owned).collect()
+    }
+
     pub(crate) fn finish(self) -> String {
         self.0
     }

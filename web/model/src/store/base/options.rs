@@ -14,7 +14,7 @@ use crate::typed::shorten;
 use activity::lecture::LectureLink;
 use activity::{PracticeLink, ResultLink};
 use course::link::Link;
-use diagram::subject::Diagram;
+use diagram::request::look::Diagram;
 use predict::Kinds;
 use raft_core::ProbeStrategy;
 use script::CallSelector;

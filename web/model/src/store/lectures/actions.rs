@@ -2,10 +2,10 @@
 use super::Lectures;
 use super::editor::{Editor, Outcome, Place};
 use crate::action::{EditedText, Lecture, Panel};
-use crate::store::effect::Effect;
 use crate::i18n::{Key, Locale, keys};
 use crate::mode::{Offers, SlideListPlace};
 use crate::store::base::notice::{Args, Notices, Offer};
+use crate::store::effect::Effect;
 use crate::store::run::RunState;
 use crate::store::run::undo::ChangeCounter;
 use crate::store::study::StudyState;

@@ -66,7 +66,7 @@ impl OpenLecture {
                         mark.picture.retain(|it| !it.starts_with("network "))
                     }
                     Some(_) => return None,
-                    None => mark.picture.push(TabDrawing::Network.part()),
+                    None => mark.picture.push(TabDrawing::Network.line()),
                 }
                 (keys::LECTURE_CHANGE_WRITE, index)
             }

@@ -1,5 +1,5 @@
 //! The title slides and the captioned run of the built-in (*prepared*) lectures.
-use super::stored_view::StoredView;
+use super::stored_view::Illustrated;
 use crate::i18n::Locale;
 use crate::store::run::setup::MarkNote;
 use activity::lecture::{Item, Mark, Run, Title};
@@ -24,7 +24,11 @@ fn captioned_run(script: &str, locale: Locale) -> Option<Item> {
     let played = course::lesson::run(script).ok()?;
     let captioned = |mark: MarkNote| {
         let caption = mark.caption?.text_in(locale.tag()).to_owned();
-        Some(Mark { position: mark.position, caption, picture: StoredView::of_repair() })
+        Some(Mark {
+            position: mark.position,
+            caption,
+            picture: Illustrated::of_repair().to_lines(),
+        })
     };
     let run = Run {
         script: script::write(&played.timeline),

@@ -1,12 +1,12 @@
-//! Stores the diagram's subject, layers and selection with a slide, so that the slide looks as the
-//! screen did when it was added.
-use crate::store::base::lines::Lines;
+//! The part of the screen's state that says what a slide's diagram illustrates.
+use crate::store::base::lines::{LineWriter, Lines};
 use crate::store::run::selection::Selection;
 use crate::subject::{Layer, Layers, Subject};
 use activity::lecture::Mark;
 use causes::evidence::{Kind, Query};
-use diagram::context::DiagramContext;
-use raft_core::NodeId;
+use diagram::Request;
+use diagram::request::moment::Earlier;
+use raft_core::{Index, NodeId};
 
 /// Lecture links refer to layers by their index in this list, so add new layers at the end.
 const LAYERS: &[Layer] = &[
@@ -26,8 +26,21 @@ const LAYERS: &[Layer] = &[
     Layer::SequenceDiagram,
 ];
 
-/// The diagram settings stored with a captioned step. Each part is a name followed by numbers, such
-/// as `opened 1 3`.
+/// What a diagram illustrates, as far as that follows from a lesson or from the marks of a run.
+#[derive(Clone, Default)]
+pub(in crate::store) struct Illustrated {
+    /// The position from which the evidence is gathered.
+    pub since: Option<usize>,
+    pub is_summary: bool,
+    pub follows_headline: bool,
+    pub has_voters: bool,
+    pub entry: Option<Index>,
+    /// The shown layers and the subject of a lesson's card.
+    pub lesson: Option<(Layers, Subject)>,
+    pub drawing: Option<TabDrawing>,
+}
+
+/// Reads the lines of a captioned step, in the form of any release.
 #[derive(Clone, Copy)]
 pub(crate) struct StoredView<'a>(&'a [String]);
 
@@ -49,35 +62,64 @@ impl TabDrawing {
         of_node.or(of_run)
     }
 
-    pub(in crate::store) fn part(self) -> String {
-        match self {
-            Self::States(node) => part("states", &[node]),
-            Self::Inside(node) => part("inside", &[node]),
-            Self::Network => part("network", &[1]),
-            Self::Chart => part("chart", &[1]),
-        }
+    pub(in crate::store) fn line(self) -> String {
+        Illustrated { drawing: Some(self), ..Illustrated::default() }.to_lines().concat()
     }
 }
 
-pub(in crate::store) fn layer_numbers(layers: Layers) -> Vec<u64> {
-    (0..).zip(LAYERS).filter(|(_, layer)| layers.has(**layer)).map(|(at, _)| at).collect()
+impl Illustrated {
+    /// Returns what a slide of a log repair shows: only the logs, the `Progress` strips and the
+    /// backoff.
+    pub(super) fn of_repair() -> Self {
+        let layers = Layers::from_iter([Layer::Progress]);
+        let lesson = Some((layers, Subject { layers, ..Subject::default() }));
+        Illustrated { is_summary: true, lesson, ..Illustrated::default() }
+    }
+
+    pub(in crate::store) fn write(&self, lines: &mut LineWriter) {
+        lines.numbers("since", self.since.map(|it| it as u64).as_slice());
+        let flags = [
+            ("summary", self.is_summary),
+            ("headline", self.follows_headline),
+            ("voters", self.has_voters),
+        ];
+        for (name, is_set) in flags {
+            lines.numbers(name, is_set.then_some(1).as_slice());
+        }
+        lines.numbers("entry", self.entry.as_slice());
+        if let Some((layers, subject)) = &self.lesson {
+            lines.numbers("layers", &layer_numbers(*layers));
+            lines.numbers("about", &layer_numbers(subject.layers));
+            lines.numbers("nodes", &subject.nodes);
+            lines.numbers("follower", subject.follower.as_slice());
+            lines.numbers("mentioned", &subject.mentioned);
+            lines.numbers("indexes", &subject.indexes);
+            lines.numbers("entries", &subject.entries);
+        }
+        match self.drawing {
+            Some(TabDrawing::States(node)) => lines.value("states", &node),
+            Some(TabDrawing::Inside(node)) => lines.value("inside", &node),
+            Some(TabDrawing::Network) => lines.value("network", &1),
+            Some(TabDrawing::Chart) => lines.value("chart", &1),
+            None => {}
+        }
+    }
+
+    pub(super) fn to_lines(&self) -> Vec<String> {
+        let mut lines = LineWriter::default();
+        self.write(&mut lines);
+        lines.into_list()
+    }
 }
 
-pub(in crate::store) fn part(name: &str, numbers: &[u64]) -> String {
-    numbers.iter().fold(name.to_owned(), |part, it| format!("{part} {it}"))
+fn layer_numbers(layers: Layers) -> Vec<u64> {
+    (0..).zip(LAYERS).filter(|(_, layer)| layers.has(**layer)).map(|(at, _)| at).collect()
 }
 
 impl<'a> StoredView<'a> {
     pub(in crate::store) fn of(mark: &'a Mark) -> Option<Self> {
         let drawings = usize::from(TabDrawing::of(mark).is_some());
         (mark.picture.len() > drawings).then_some(StoredView(&mark.picture))
-    }
-
-    /// Returns the parts for a log repair slide: only the logs, the `Progress` strips and the
-    /// backoff.
-    pub(super) fn of_repair() -> Vec<String> {
-        let strips = layer_numbers(Layers::from_iter([Layer::Progress]));
-        vec![part("summary", &[1]), part("layers", &strips), part("about", &strips)]
     }
 
     fn numbers(self, name: &str) -> Vec<u64> {
@@ -119,34 +161,36 @@ impl<'a> StoredView<'a> {
     }
 
     /// Restores the stored subject and selection. The user's current selection takes precedence.
-    pub(crate) fn restore(self, context: &mut DiagramContext, has_selected_node: bool) {
+    pub(crate) fn restore(self, request: &mut Request, has_selected_node: bool) {
+        let members = request.run.lab().node_summaries();
+        let exists = |id: &NodeId| members.iter().any(|node| node.id == *id);
         let nodes = |name| {
             let mut ids = self.numbers(name);
-            ids.retain(|id| context.run.nodes.iter().any(|node| node.id == *id));
+            ids.retain(exists);
             ids
         };
-        context.run.recent.is_drawn |= !self.follows_headline();
+        if request.earlier == Earlier::Reserved && !self.follows_headline() {
+            request.earlier = Earlier::Drawn;
+        }
         if self.lesson_layers().is_some() {
-            context.lesson.is_open = true;
             // A card's picture sums up an interval, and its last step is not the subject.
-            context.narrated.is_step &= !context.run.evidence.is_summary;
-            context.subject = Subject {
+            request.narrated.is_step &= !request.evidence.is_summary;
+            request.subject = Subject {
                 nodes: nodes("nodes"),
                 follower: nodes("follower").pop(),
                 mentioned: nodes("mentioned"),
                 indexes: self.numbers("indexes"),
                 entries: self.numbers("entries"),
                 layers: self.layers("about"),
-                ..std::mem::take(&mut context.subject)
+                ..std::mem::take(&mut request.subject)
             };
         }
         let selection = Selection::read(Lines(&self.0.join("\n")));
-        let exists = |id: &u64| context.run.nodes.iter().any(|node| node.id == *id);
-        context.selection.message = context.selection.message.or(selection.message);
+        request.selection.message = request.selection.message.or(selection.message);
         if !has_selected_node {
             let node = selection.node.filter(exists);
-            context.selection.preferred_leader = if selection.has_acted { None } else { node };
+            request.selection.preferred_leader = if selection.has_acted { None } else { node };
         }
-        context.selection.expanded = context.selection.expanded.take().or(selection.expanded);
+        request.selection.expanded = request.selection.expanded.take().or(selection.expanded);
     }
 }

@@ -8,9 +8,9 @@ use crate::store::base::notice::{self, NoticeKind, NoticeText};
 use crate::store::base::options::Options;
 use crate::store::base::prefs::{Motion, Prefs};
 use crate::store::run::selection::calls::SelectedCall;
-use crate::store::screen::figure::{Figure, FigureRequest, FigureStop, ShownFigure};
+use crate::store::screen::figure::{Figure, FigureRequest, FigureStop, ShownFigure, StopKind};
 use causes::calls::SourceTarget;
-use diagram::subject::Diagram;
+use diagram::request::look::Diagram;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
@@ -28,8 +28,11 @@ impl Store {
 
     pub(crate) fn go_to_stop(&mut self, stop: FigureStop) {
         self.reduce(Time::Seek(stop.position));
-        self.diagram_choice().probe = stop.probe;
-        self.run.panels.calls.chosen = stop.reach.map(|reach| SourceTarget::Call(reach.call));
+        (self.diagram_choice().probe, self.run.panels.calls.chosen) = match stop.kind {
+            StopKind::Step => (None, None),
+            StopKind::Probe(probe) => (Some(probe), None),
+            StopKind::Line(reach) => (None, Some(SourceTarget::Call(reach.call))),
+        };
     }
 
     /// Returns whether the options have made the whole app a figure.

@@ -3,11 +3,11 @@
 mod tests;
 
 use crate::action::{Direction, Lecture, Run};
-use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::diagram_choice::DiagramChoice;
 use crate::store::base::notice::Offer;
+use crate::store::effect::Effect;
 use crate::store::run::RunState;
 use crate::store::run::undo::action_name::ActionName;
 use crate::store::run::undo::{ChangeCounter, Order};

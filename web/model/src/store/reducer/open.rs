@@ -8,7 +8,6 @@ mod prepared;
 mod tests;
 
 use crate::action::{FileError, FileErrorKind, Panel, Run, View};
-use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::notice;
@@ -18,6 +17,7 @@ use crate::store::base::prefs::Depth;
 use crate::store::base::scenarios::{
     DEFAULT_SCENARIO, START_SCENARIO, TRANSITIONS_SCENARIO, is_built_in_scenario,
 };
+use crate::store::effect::Effect;
 use crate::store::run::RunState;
 use crate::store::run::setup::{MAX_SCRIPT_BYTES, MAX_TRACE_BYTES, Setup, Source};
 use crate::store::storage::backup::is_export;

@@ -2,8 +2,8 @@
 
 use crate::action::{Direction, Time};
 use crate::store::Store;
-use crate::store::screen::backoff::ShownBackoff;
-use diagram::subject::Diagram;
+use diagram::request::backoff::ShownBackoff;
+use diagram::request::look::Diagram;
 use raft_core::NodeId;
 
 impl Store {

@@ -5,12 +5,12 @@ mod replay;
 pub(in crate::store) use replay::PendingRestore;
 
 use crate::action::{Panel, Run, Study};
-use crate::store::effect::Effect;
 use crate::i18n::{Locale, keys};
 use crate::store::Store;
 use crate::store::base::digest::Digest;
 use crate::store::base::notice::Offer;
 use crate::store::base::pending::PendingStart;
+use crate::store::effect::Effect;
 use crate::store::run::task::GoalResult;
 use crate::store::run::undo::record::RunRecord;
 use crate::store::screen::state::ScreenState;

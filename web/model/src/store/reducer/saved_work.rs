@@ -1,10 +1,10 @@
 //! Exports, imports and deletes the user's saved work.
 
 use crate::action::{Deletion, Panel, View};
-use crate::store::effect::Effect;
 use crate::i18n::{args, keys};
 use crate::store::Store;
 use crate::store::base::notice::{NoticeKind, Offer};
+use crate::store::effect::Effect;
 use crate::store::storage::Storage;
 use crate::store::storage::backup::{self, Backup, ImportError};
 

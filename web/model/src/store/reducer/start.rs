@@ -1,6 +1,5 @@
 //! Applies the options to a run that has opened: where it starts, and what is inspected there.
 
-use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::lines::Lines;
@@ -9,6 +8,7 @@ use crate::store::base::notice::NoticeKind;
 use crate::store::base::options::{Inspection, Options, Start};
 use crate::store::base::pending::PendingStart;
 use crate::store::base::prefs::Tab;
+use crate::store::effect::Effect;
 use activity::ResultLink;
 use activity::lecture::LectureLink;
 

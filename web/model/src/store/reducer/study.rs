@@ -1,13 +1,13 @@
 //! Handles the actions on lessons, paths and Predict.
 
 use crate::action::{Command, Direction, Predict, Run, StartAction, Study};
-use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::catalogue;
 use crate::store::base::notice::Offer;
 use crate::store::base::options::Start;
 use crate::store::base::pending::PendingStart;
+use crate::store::effect::Effect;
 use crate::store::study::lesson::Lesson;
 use crate::store::study::path;
 use activity::PracticeLink;

@@ -1,8 +1,8 @@
 //! Decides whether to play the consequences of a user's action automatically.
 
 use crate::action::{Action, Client, Command};
-use crate::store::effect::Effect;
 use crate::store::Store;
+use crate::store::effect::Effect;
 use cluster::input::{Input, NodeInput};
 
 impl Store {

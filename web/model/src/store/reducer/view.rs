@@ -1,12 +1,12 @@
 //! Handles the actions on the appearance and the panels.
 
 use crate::action::{Code, Export, Panel, Table, View};
-use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::mode::{PresentedNetwork, SourceLayout};
 use crate::store::Store;
 use crate::store::base::notice::NoticeKind;
 use crate::store::base::prefs::{Depth, Tab};
+use crate::store::effect::Effect;
 use crate::store::run::faults::partition::PartitionDraft;
 use crate::store::screen::sizes::PanelWidth;
 use crate::store::screen::slides::{Output, SlidesAction, Status};

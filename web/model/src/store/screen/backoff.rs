@@ -8,21 +8,9 @@ use super::Screen;
 use crate::store::run::playback::Playback;
 use crate::store::study::lesson::Lesson;
 use diagram::probes::Probes;
-use diagram::subject::Diagram;
-use std::rc::Rc;
+use diagram::request::backoff::ShownBackoff;
+use diagram::request::look::Diagram;
 use what_if::strategies::BackoffComparison;
-
-pub(crate) struct ShownBackoff {
-    pub comparison: Rc<BackoffComparison>,
-    /// The number of the last probe that is shown, from 1.
-    pub probe: usize,
-}
-
-impl ShownBackoff {
-    pub(crate) fn is_at_end(&self) -> bool {
-        self.probe == self.comparison.probe_count()
-    }
-}
 
 impl Screen<'_> {
     /// Returns `None` unless Backoff is the diagram, and has a backoff to show.

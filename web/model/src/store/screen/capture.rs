@@ -4,7 +4,7 @@ use crate::action::Addition;
 use crate::i18n::Locale;
 use crate::mode::Tabs;
 use crate::store::base::prefs::{Depth, Tab};
-use crate::store::lectures::stored_view::{TabDrawing, layer_numbers, part};
+use crate::store::lectures::stored_view::{Illustrated, TabDrawing};
 use crate::store::run::playback::Playback;
 use activity::lecture::markdown::{self, TextBlock};
 use activity::lecture::{Mark, Run, Slide, WordedSlide, Words};
@@ -39,7 +39,7 @@ impl Screen<'_> {
                 let mut at_mark = self.run.timeline.clone();
                 let step = |(position, caption)| {
                     at_mark.seek(position);
-                    let picture = Vec::from_iter(self.tab_drawing(&at_mark).map(TabDrawing::part));
+                    let picture = Vec::from_iter(self.tab_drawing(&at_mark).map(TabDrawing::line));
                     let mark = Mark { position, caption: self.one_line(caption), picture };
                     Slide::Step(run.clone(), mark).into()
                 };
@@ -100,41 +100,25 @@ impl Screen<'_> {
         }
     }
 
-    /// Returns the strings that record the diagram's current settings in a slide. Each has a name,
-    /// such as `since` or `layers`, and a value. The state of the screen follows what the slide
-    /// cannot derive, because it is shown without its lesson and among other marks.
+    /// Returns the lines of the screen's state, as a slide stores them.
     fn picture_parts(&self, playback: &Playback) -> Vec<String> {
-        let mut parts = Vec::new();
-        let mut add = |name: &str, numbers: &[u64]| {
-            if !numbers.is_empty() {
-                parts.push(part(name, numbers));
-            }
-        };
         let picture = self.illustration();
-        let (query, subject) = (picture.evidence_query(playback), picture.subject());
-        add("since", &[query.since as u64]);
-        add("summary", query.is_summary.then_some(1).as_slice());
+        let query = picture.evidence_query(playback);
         let is_card = self.in_lesson() && query.is_summary;
-        add("headline", (picture.follows_headline() && !is_card).then_some(1).as_slice());
-        add("voters", query.shown.contains(&Kind::Voters).then_some(1).as_slice());
-        add("entry", query.entry.as_slice());
-        // Store the lesson's layers and subject, because the slide is shown without the lesson.
-        if self.in_lesson() {
-            add("layers", &layer_numbers(self.shown_layers()));
-            add("about", &layer_numbers(subject.layers));
-            add("nodes", &subject.nodes);
-            add("follower", subject.follower.as_slice());
-            add("mentioned", &subject.mentioned);
-            add("indexes", &subject.indexes);
-            add("entries", &subject.entries);
-        }
-        parts.extend(self.tab_drawing(&self.run.timeline).map(TabDrawing::part));
         let mut state = self.state_to_share(playback);
+        state.illustrated = Some(Illustrated {
+            since: Some(query.since),
+            is_summary: query.is_summary,
+            follows_headline: picture.follows_headline() && !is_card,
+            has_voters: query.shown.contains(&Kind::Voters),
+            entry: query.entry,
+            lesson: self.in_lesson().then(|| (self.shown_layers(), picture.subject())),
+            drawing: self.tab_drawing(&self.run.timeline),
+        });
         state.choices.close_side_panel();
         state.choices.selection.node = self.highlighted_node();
         state.choices.selection.diagram = Some(self.diagram());
-        parts.extend(state.to_lines());
-        parts
+        state.to_lines()
     }
 
     /// Returns the drawing that is in view, although Share covers it while a slide is added. The

@@ -4,6 +4,7 @@ use super::Screen;
 use crate::store::base::diagram_choice::DiagramChoice;
 use crate::store::base::prefs::Depth;
 use crate::subject::Diagram;
+use diagram::request::look::{Layers, Look};
 
 impl Screen<'_> {
     /// Returns the chosen diagram, or else that of the card. Logs takes the place of a diagram that
@@ -25,12 +26,17 @@ impl Screen<'_> {
     }
 
     fn diagram_of_card(&self) -> DiagramChoice {
-        let lesson = self.study.lesson.as_ref();
-        let subject = lesson.and_then(|lesson| lesson.current_subject(self.view.prefs.locale));
-        subject.map_or_else(DiagramChoice::default, |subject| DiagramChoice {
-            focus: subject.focus.clone(),
-            ..DiagramChoice::of(subject.diagram)
-        })
+        self.study.lesson.as_ref().and_then(|lesson| lesson.diagram()).cloned().unwrap_or_default()
+    }
+
+    /// Returns the look of the picture on the screen. A slide from a lesson has that lesson's layers.
+    pub(crate) fn look(&self) -> Look {
+        let DiagramChoice { diagram, mut focus, .. } = self.diagram();
+        // A node of the focus can join the cluster at a later step.
+        focus.retain(|node| self.run.node(*node).is_some());
+        let stored = self.illustration().stored_view().and_then(|it| it.lesson_layers());
+        let hidden = Layers::ALL.without(stored.unwrap_or_else(|| self.shown_layers()));
+        Look { diagram, depth: self.depth(), focus, hidden }
     }
 
     /// Storage and Backoff look into the simulator, which a trace does not have. The picture beside

@@ -12,7 +12,7 @@ use crate::store::run::selection::calls::SelectedCall;
 use crate::store::run::setup::Setup;
 use crate::store::run::undo::record::RunRecord;
 use causes::calls::Reach;
-use diagram::subject::Diagram;
+use diagram::request::look::Diagram;
 use raft_core::{NodeId, StateType};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -43,10 +43,16 @@ pub struct Figure {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct FigureStop {
     pub position: usize,
-    /// The number of a backoff's probe.
-    pub probe: Option<usize>,
+    pub kind: StopKind,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum StopKind {
+    Step,
+    /// The probe of a backoff that has this number.
+    Probe(usize),
     /// How far the figure's call has run.
-    pub reach: Option<Reach>,
+    Line(Reach),
 }
 
 /// What the author of a figure has asked for.
@@ -96,7 +102,7 @@ impl Figure {
 
     /// Returns whether its stops are steps of the run, and not probes or lines.
     pub(crate) fn has_range(&self) -> bool {
-        self.call.is_none() && self.choice.diagram != Diagram::Backoff
+        self.stops[0].kind == StopKind::Step
     }
 
     pub(crate) fn nodes(&self) -> Vec<NodeId> {
@@ -163,7 +169,7 @@ fn lines_of(call: &SelectedCall, run: &RunState, choice: &mut DiagramChoice) -> 
     choice.focus.insert(0, node);
     choice.diagram = Diagram::Logs;
     let position = call.step.position;
-    let stop = |reach| FigureStop { position, probe: None, reach: Some(reach) };
+    let stop = |reach| FigureStop { position, kind: StopKind::Line(reach) };
     calls.reaches(call.index).into_iter().map(stop).collect()
 }
 
@@ -173,7 +179,7 @@ fn probes_of(
     choice: &mut DiagramChoice,
 ) -> Vec<FigureStop> {
     (choice.focus, choice.probe) = (vec![backoff.leader, backoff.follower], None);
-    let stop = |probe| FigureStop { position, probe: Some(probe), reach: None };
+    let stop = |probe| FigureStop { position, kind: StopKind::Probe(probe) };
     (1..=backoff.probe_count()).map(stop).collect()
 }
 
@@ -223,7 +229,7 @@ fn steps_of(
         let value = range_text(steps);
         return Err(refusal(keys::FIGURE_PAST_END, args![value, last = run.position()]));
     }
-    let stop = |position| FigureStop { position, probe: None, reach: None };
+    let stop = |position| FigureStop { position, kind: StopKind::Step };
     Ok(positions.into_iter().map(stop).collect())
 }
 

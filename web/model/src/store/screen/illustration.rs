@@ -10,11 +10,18 @@ use crate::subject::{Layer, Subject};
 use activity::lecture::Slide;
 use causes::evidence::{Decision, Evidence, Kind, Query};
 use cluster::view::{RequestOutcome, RequestView};
-use diagram::context::OwnStep;
 use narration::Matter;
 use sentences::speaker::Speaker;
 use timeline::EventKinds;
 use timeline::journal::Topic;
+
+/// Where the run is on a slide with a step of the lecturer's own run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum OwnStep {
+    Shown,
+    /// The presenter has stepped or acted, and the slide's text column is still beside the logs.
+    Left,
+}
 
 /// Determines the subject of the diagram, and finds the evidence for that subject.
 #[derive(Clone, Copy)]

@@ -6,7 +6,7 @@ use crate::mode::{PresentedNetwork, Tabs};
 use crate::store::base::prefs::Tab;
 use crate::store::lectures::stored_view::TabDrawing;
 use crate::subject::{Diagram, Layer};
-use diagram::context::NetworkShare;
+use diagram::request::network::NetworkShare;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NetworkPlace {

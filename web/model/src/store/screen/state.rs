@@ -6,6 +6,7 @@
 use super::Screen;
 use super::choices::Choices;
 use crate::store::base::lines::{LineWriter, Lines};
+use crate::store::lectures::stored_view::Illustrated;
 use crate::store::run::playback::Playback;
 use crate::store::run::stored::StoredRun;
 use crate::store::run::undo::record::RunRecord;
@@ -24,13 +25,15 @@ pub(crate) struct ScreenState {
     /// `None` on a card, whose lesson decides how its run is told.
     pub(in crate::store) record: Option<RunRecord>,
     pub(in crate::store) choices: Choices,
+    /// `None` unless the state is shown apart from its lesson and its marks, as on a slide.
+    pub(in crate::store) illustrated: Option<Illustrated>,
 }
 
 impl Screen<'_> {
     /// Returns the state for this browser.
     pub(in crate::store) fn state_to_save(&self, playback: &Playback) -> ScreenState {
         let (run, record) = (Some(self.run.to_saved()), Some(self.run.record()));
-        ScreenState { run, record, choices: self.choices(playback) }
+        ScreenState { run, record, choices: self.choices(playback), illustrated: None }
     }
 
     /// Returns the state for somebody else, without the run.
@@ -38,7 +41,7 @@ impl Screen<'_> {
         let mut record = self.run.record();
         record.keep_for_others(&self.run.timeline);
         let choices = Choices { depth: None, is_stepping: false, ..self.choices(playback) };
-        ScreenState { run: None, record: Some(record), choices }
+        ScreenState { run: None, record: Some(record), choices, illustrated: None }
     }
 
     pub(super) fn state_with_run(&self, playback: &Playback) -> ScreenState {
@@ -50,6 +53,9 @@ impl Screen<'_> {
 impl ScreenState {
     /// Writes everything but the script and the position, which have their own places.
     pub(in crate::store) fn write(&self, lines: &mut LineWriter) {
+        if let Some(illustrated) = &self.illustrated {
+            illustrated.write(lines);
+        }
         lines.value(VERSION, &1);
         if let Some(run) = &self.run {
             run.write(lines);
@@ -63,7 +69,7 @@ impl ScreenState {
     pub(super) fn to_lines(&self) -> Vec<String> {
         let mut lines = LineWriter::default();
         self.write(&mut lines);
-        lines.finish().lines().map(str::to_owned).collect()
+        lines.into_list()
     }
 
     /// Returns whether `lines` have a state. Those of earlier releases have only parts of one.

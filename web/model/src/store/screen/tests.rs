@@ -11,8 +11,8 @@ use crate::action::{Action, Command, Run, Time};
 use crate::store::Store;
 use crate::store::base::prefs::Tab as PanelTab;
 use crate::store::fixture::browser::{Browser, Tab};
-use crate::view_model::page::main_pane::MainPaneVm;
 use crate::view_model::{self as vm, rich_text::plain};
+use diagram::Marks;
 use diagram::PaneSize;
 
 /// Applies an action, and lets playback and the work between frames go on for at most `ms`.
@@ -62,8 +62,8 @@ fn seen(store: &Store) -> Vec<(&'static str, String)> {
     let told = vm::narration::narration(scene, screen, &store.playback, &store.selection);
     let words = told.cause.iter().chain([&told.headline, &told.explanation]).chain(&told.after);
     let picture = match vm::page::main_pane::main_pane(store, PaneSize::new(903.0, 596.0)) {
-        MainPaneVm::Lanes(lanes) => format!("{:#?}", Vec::from_iter(lanes.drawings())),
-        MainPaneVm::Network(network) => format!("{:#?}", (&network.ground, &network.labels)),
+        Marks::Lanes(lanes) => format!("{:#?}", Vec::from_iter(lanes.drawings())),
+        Marks::Network(network) => format!("{:#?}", (&network.ground, &network.labels)),
     };
     let mut parts = vec![
         ("words", Vec::from_iter(words.map(|it| plain(it))).join("\n")),

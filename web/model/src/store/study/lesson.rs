@@ -35,6 +35,7 @@ use course::challenge::count_actions;
 use course::legacy_names;
 use course::lesson::{self, Card, CardAnchor, GOAL, Kind, LEAVES_OUT, Text};
 use litemap::LiteMap;
+pub(crate) use picture::details_in_lesson;
 use script::{self, AnswerKind, InspectorCue, Question};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

@@ -1,11 +1,11 @@
 //! Opens URLs and stored data in a store, and performs its effects as the browser would.
 use super::{file_names, read, repository_root};
 use crate::action::{Action, Study};
-use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::options::Options;
 use crate::store::base::prefs::{Motion, Prefs};
+use crate::store::effect::Effect;
 use crate::store::study::lesson::LessonFiles;
 use crate::store::study::lesson_progress::LessonProgress;
 use course::lesson::Kind;

@@ -6,7 +6,7 @@ use crate::view_model::Scene;
 use crate::view_model::labels;
 use ::narration::running_nodes_by_term;
 use cluster::view::NodeView;
-use diagram::context::DiagramContext;
+use diagram::progress_of;
 use raft_core::{ConfState, Index, NodeId, Rule, StateType};
 use timeline::lab::Lab;
 
@@ -172,7 +172,7 @@ fn commit_meter(locale: Locale, lab: &Lab, leader: &NodeView) -> MeterVm {
     let is_pending = leader.log.last > committed;
     let index = if is_pending { committed + 1 } else { committed };
     let member = |id: NodeId| {
-        let matched = DiagramContext::progress_of(leader, id).map_or(0, |row| row.matched);
+        let matched = progress_of(leader, id).map_or(0, |row| row.matched);
         let node = labels::node(id);
         MemberVm {
             title: locale.format(keys::QUORUM_MATCH_TITLE, args![node, matched]),

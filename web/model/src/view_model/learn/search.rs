@@ -117,8 +117,8 @@ fn excerpt(text: &str, word: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::store::effect::Effect;
     use crate::store::Store;
+    use crate::store::effect::Effect;
     use crate::store::fixture::lesson_files;
 
     fn results(locale: &str, query: &str) -> Vec<ResultVm> {

@@ -6,7 +6,6 @@ use crate::view_model::history::chart::{self, DrawingVm};
 use crate::view_model::inspect::inside::{Click, InsideVm, inside};
 use crate::view_model::inspect::progress::diagram_of_slide;
 use crate::view_model::inspect::progress::states::StateDiagramVm;
-use crate::view_model::log_diagram::context;
 use crate::view_model::network::drawing::network_diagram;
 use diagram::NetworkVm;
 use std::rc::Rc;
@@ -24,9 +23,7 @@ pub fn slide_drawing(store: &Store) -> Option<SlideDrawingVm> {
     if matches!(store.screen().network_place(), Some(NetworkPlace::Card | NetworkPlace::Slide)) {
         // The field that a card names takes the place of its network.
         let has_room = store.screen().card_field().is_none();
-        return network_diagram(store, &context(store))
-            .filter(|_| has_room)
-            .map(SlideDrawingVm::Network);
+        return network_diagram(store).filter(|_| has_room).map(SlideDrawingVm::Network);
     }
     drawing_in_text(store)
 }

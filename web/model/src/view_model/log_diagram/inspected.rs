@@ -11,7 +11,7 @@ use crate::view_model::inspect::node_tree;
 use crate::view_model::inspect::source::syntax::{self, TokenKind};
 use causes::calls::{AtCall, Calls, FunctionText, is_method_of_progress};
 use causes::why::{Variable, Watch};
-use diagram::inspected::{Inspected, Target};
+use diagram::request::inspected::{Inspected, Target};
 use etcd_map::fields;
 use raft_core::calls::{Call, Value};
 use raft_core::{EntryId, Index, Message, NONE, NodeId};

@@ -4,7 +4,7 @@ use crate::subject::{Subject, add_names};
 use crate::view_model::lecture::own_words;
 use causes::evidence::Struck;
 use cluster::view::NodeView;
-use diagram::context::DiagramContext;
+use diagram::Request;
 use history::Conclusion;
 use i18n::rich_text::Segment;
 use raft_core::{Index, NodeId, StateType};
@@ -22,17 +22,17 @@ const MAX_PARTIES: usize = 2;
 /// Returns the nodes that keep their lanes on a slide of the lecturer's own run: those of its
 /// headline, the leader, and a node for each command in its text. Other nodes in the text get a
 /// lane only if there are few so far. Returns `None` if the slide is about no node.
-pub(super) fn featured_on_slide(store: &Store, context: &DiagramContext) -> Option<Vec<NodeId>> {
+pub(super) fn featured_on_slide(store: &Store, request: &Request) -> Option<Vec<NodeId>> {
     let (mut of_text, mut featured) = (Subject::default(), Subject::default());
     add_names(&mut of_text, &own_words(store));
-    for parties in [&context.subject.nodes, &context.narrated.nodes] {
+    for parties in [&request.subject.nodes, &request.narrated.nodes] {
         let count = if parties.len() > MAX_PARTIES { 1 } else { MAX_PARTIES };
         featured.add_nodes(parties.iter().copied().take(count));
     }
-    if !context.is_slide_about_votes() {
-        featured.add_nodes(context.run.leaders().first().map(|leader| leader.id));
+    if !request.hides_earlier_leader() {
+        featured.add_nodes(store.run.leader());
     }
-    featured.add_nodes(context.run.evidence.struck.iter().map(|it| it.node).take(1));
+    featured.add_nodes(request.evidence.struck.iter().map(|it| it.node).take(1));
     let mut nodes = store.lab().node_summaries();
     for command in &of_text.commands {
         nodes.sort_with_key(|node| !featured.nodes.contains(&node.id));
@@ -47,9 +47,9 @@ pub(super) fn featured_on_slide(store: &Store, context: &DiagramContext) -> Opti
 }
 
 /// Returns the latest removal of a write that a slide's text names and that no log has any more.
-pub(super) fn removal_on_slide(store: &Store, context: &DiagramContext) -> Option<Struck> {
-    let (lab, nodes) = (store.lab(), &context.run.nodes);
-    let mut gone = Vec::from_iter(&context.subject.commands);
+pub(super) fn removal_on_slide(store: &Store, subject: &Subject) -> Option<Struck> {
+    let (lab, nodes) = (store.lab(), &store.lab().node_summaries());
+    let mut gone = Vec::from_iter(&subject.commands);
     gone.retain(|command| find_command(lab, nodes, command).is_none());
     if gone.is_empty() {
         return None;

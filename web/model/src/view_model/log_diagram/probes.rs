@@ -5,14 +5,13 @@ use crate::store::run::RunState;
 use crate::store::screen::Screen;
 use crate::store::screen::backoff::direct_repair_text;
 use crate::view_model::Scene;
-use diagram::probes::{Follower, NoBackoff, ProbesContext};
-use diagram::{DiagramVm, PaneSize};
+use diagram::request::backoff::{BackoffChoices, Follower, NoBackoff};
 use raft_core::NodeId;
 
 /// The letters of the nodes from n2 on, in Figure 7 of the paper.
 const LETTERS: [char; 6] = ['a', 'b', 'c', 'd', 'e', 'f'];
 
-pub(super) fn backoff_diagram(scene: Scene, screen: Screen, size: PaneSize) -> DiagramVm {
+pub(super) fn choices(scene: Scene, screen: Screen) -> BackoffChoices {
     let (run, shown) = (scene.run, screen.shown_backoff());
     let focused = run.followers_among(&screen.diagram().focus).first().copied();
     let nodes = Vec::from_iter(scene.lab().node_summaries().iter().map(|node| node.id));
@@ -21,17 +20,11 @@ pub(super) fn backoff_diagram(scene: Scene, screen: Screen, size: PaneSize) -> D
     // A card or a slide only names the follower that its author has chosen.
     followers.retain(|node| scene.offers.actions.chooses_diagram || Some(*node) == chosen);
     let follower = |node| Follower { node, letter: letter(run, node) };
-    let context = ProbesContext {
-        shown: match &shown {
-            Some(shown) => Ok(screen.probes(shown)),
-            None => Err(no_backoff(scene, screen, focused)),
-        },
+    BackoffChoices {
+        shown: shown.ok_or_else(|| no_backoff(scene, screen, focused)),
         followers: followers.into_iter().map(follower).collect(),
         chosen,
-        selected: screen.highlighted_node(),
-        locale: scene.locale,
-    };
-    diagram::backoff(&context, size)
+    }
 }
 
 fn letter(run: &RunState, node: NodeId) -> Option<char> {

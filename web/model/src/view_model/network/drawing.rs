@@ -9,37 +9,47 @@ use crate::store::Store;
 use crate::store::run::faults::partition::Side;
 use crate::store::screen::network::NetworkPlace;
 use crate::store::screen::sizes::Size;
-use crate::view_model::log_diagram::timing;
-use diagram::context::{Audience, DiagramContext, NetworkContext};
-use diagram::{Movement, NetworkVm};
+use crate::view_model::log_diagram::{audience, request, timing};
+use diagram::request::Audience;
+use diagram::request::look::Diagram;
+use diagram::request::network::NetworkChoices;
+use diagram::{Marks, Movement, NetworkVm};
 use std::rc::Rc;
 
 /// With less room at a desk, a card leaves the drawing out. A slide needs half as much again.
 const MIN_SIZE_ON_CARD: Size = Size::new(240.0, 140.0);
 
-/// Builds the drawing, if it is on screen.
-pub(crate) fn network_diagram(store: &Store, context: &DiagramContext) -> Option<Rc<NetworkVm>> {
+/// Returns the size of the drawing, if it is on screen.
+pub(crate) fn size_on_screen(store: &Store, audience: Audience) -> Option<Size> {
     let (place, size) = (store.screen().network_place()?, store.view.sizes.network_diagram);
-    let zoom = if context.audience == Audience::Room { 1.5 } else { store.view.type_scale() };
+    let zoom = if audience == Audience::Room { 1.5 } else { store.view.type_scale() };
     let has_room = size.width >= MIN_SIZE_ON_CARD.width * zoom
         && size.height >= MIN_SIZE_ON_CARD.height * zoom;
-    if place == NetworkPlace::Card && !has_room {
-        return None;
-    }
-    Some(network_of_size(store, context, size))
+    (has_room || place != NetworkPlace::Card).then_some(size)
 }
 
-pub(crate) fn network_of_size(
-    store: &Store,
-    context: &DiagramContext,
-    size: Size,
-) -> Rc<NetworkVm> {
-    let (scene, vm) = (store.scene(), diagram::network(context, size));
+/// Draws the network, if it is on screen.
+pub(crate) fn network_diagram(store: &Store) -> Option<Rc<NetworkVm>> {
+    Some(network_of_size(store, size_on_screen(store, audience(store))?))
+}
+
+pub(crate) fn network_of_size(store: &Store, size: Size) -> Rc<NetworkVm> {
+    let mut request = request(store, size);
+    request.look.diagram = Diagram::Network;
+    let Marks::Network(vm) = diagram::draw(&request) else {
+        unreachable!("the request is for the network");
+    };
+    described(store, vm)
+}
+
+/// Adds the drawing's name and the faults to its description, and the timing of its animations.
+pub(crate) fn described(store: &Store, mut vm: Rc<NetworkVm>) -> Rc<NetworkVm> {
+    let (scene, own) = (store.scene(), Rc::make_mut(&mut vm));
     let faults = fault_summary(scene).unwrap_or_default();
-    let mut parts = vec![scene.text(keys::PICTURE_RING_LABEL), faults, vm.description.clone()];
+    let mut parts = vec![scene.text(keys::PICTURE_RING_LABEL), faults, own.description.clone()];
     parts.retain(|part| !part.is_empty());
-    let timing = timing(scene, &store.playback);
-    Rc::new(NetworkVm { description: parts.join(" · "), timing, ..vm })
+    (own.description, own.timing) = (parts.join(" · "), timing(scene, &store.playback));
+    vm
 }
 
 /// Returns the messages and the timers of the current step, if the drawing moves with the clock.
@@ -58,29 +68,29 @@ fn has_only_dots(store: &Store) -> bool {
     store.playback.is_streaming(&store.run) && store.playback.speed(&store.run).outruns_labels()
 }
 
-pub(crate) fn network_context(store: &Store) -> NetworkContext {
+pub(crate) fn network_choices(store: &Store) -> NetworkChoices {
     let (screen, draft) = (store.screen(), &store.selection.partition);
     let offers = screen.offers;
     let has_place_for_links = screen.shows_tabs() || offers.panels.offered.has(Panel::Links);
-    let mut context = NetworkContext {
+    let mut choices = NetworkChoices {
         share: screen.network_share(),
         has_replication_as_dots: has_only_dots(store),
         offers_links: offers.actions.accepts_input && has_place_for_links,
-        ..NetworkContext::default()
+        ..NetworkChoices::default()
     };
     let shows_controls = match screen.panel() {
         Some(panel) => panel == Panel::Links,
         None => store.selection.link.is_some() && screen.shows_tabs(),
     };
     if shows_controls && let LinkChoice::Between(a, b) = store.selection.shown_link(&store.run) {
-        context.link = Some((a, b));
+        choices.link = Some((a, b));
     }
     if screen.edits_partition() {
         for side in [Side::A, Side::B] {
             let nodes = draft.nodes_on(Some(side), &store.run);
-            context.sides.extend(nodes.into_iter().map(|node| (node, side.letter())));
+            choices.sides.extend(nodes.into_iter().map(|node| (node, side.letter())));
         }
-        context.planned_cuts = draft.cuts(&store.run);
+        choices.planned_cuts = draft.cuts(&store.run);
     }
-    context
+    choices
 }

@@ -8,40 +8,17 @@ use crate::store::Store;
 use crate::store::screen::network::NetworkPlace;
 use crate::subject::Diagram;
 use crate::view_model::labels::Choice;
-use crate::view_model::log_diagram::{context, log_diagram};
+use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::network::drawing::network_of_size;
-use diagram::{DiagramVm, NetworkVm, PaneSize, Still};
+use diagram::{Marks, PaneSize};
 use std::rc::Rc;
 
-#[derive(Clone, Debug, PartialEq)]
-pub enum MainPaneVm {
-    /// Logs, Storage or Backoff.
-    Lanes(Rc<DiagramVm>),
-    Network(Rc<NetworkVm>),
-}
-
-impl MainPaneVm {
-    pub fn lanes(&self) -> Option<&Rc<DiagramVm>> {
-        match self {
-            Self::Lanes(lanes) => Some(lanes),
-            Self::Network(_) => None,
-        }
-    }
-
-    pub fn still(&self) -> Still {
-        match self {
-            Self::Lanes(lanes) => Still::of_lanes(lanes),
-            Self::Network(network) => Still::of_network(network),
-        }
-    }
-}
-
 /// Draws the chosen diagram for the current position.
-pub fn main_pane(store: &Store, size: PaneSize) -> MainPaneVm {
+pub fn main_pane(store: &Store, size: PaneSize) -> Marks {
     if store.screen().network_place() == Some(NetworkPlace::Main) {
-        MainPaneVm::Network(network_of_size(store, &context(store), size))
+        Marks::Network(network_of_size(store, size))
     } else {
-        MainPaneVm::Lanes(Rc::new(log_diagram(store, size)))
+        Marks::Lanes(Rc::new(log_diagram(store, size)))
     }
 }
 

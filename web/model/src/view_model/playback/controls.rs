@@ -6,11 +6,11 @@ use crate::store::base::speed::Speed;
 use crate::store::run::playback::Playback;
 use crate::store::run::selection::event_filter::EVENT_FILTERS;
 use crate::store::screen::Screen;
-use crate::store::screen::backoff::ShownBackoff;
 use crate::store::screen::view::ViewState;
 use crate::subject::Layer;
 use crate::view_model::Scene;
 use crate::view_model::labels::{Choice, time};
+use diagram::request::backoff::ShownBackoff;
 use timeline::EventFilter;
 
 /// The state of the playback controls.

@@ -12,9 +12,10 @@ use crate::view_model::lecture::TitleSlideVm;
 use crate::view_model::lecture::drawing::{SlideDrawingVm, slide_drawing};
 use crate::view_model::lecture::{self, SlidePlaceVm, TextBlock};
 use crate::view_model::menu::settings;
-use crate::view_model::page::main_pane::{MainPaneVm, main_pane};
+use crate::view_model::page::main_pane::main_pane;
 use activity::lecture::Slide;
 use activity::path::is_url;
+use diagram::Marks;
 use script::AnswerKind;
 use std::rc::Rc;
 
@@ -36,7 +37,7 @@ pub enum PageContent {
     Title(TitleSlideVm),
     Step {
         text: SlideTextVm,
-        diagram: MainPaneVm,
+        diagram: Marks,
         is_etcd_view: bool,
     },
     /// A card that draws the inside of a node in place of the logs.

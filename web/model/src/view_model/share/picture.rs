@@ -4,7 +4,6 @@ use super::figure::player;
 use crate::store::Store;
 use crate::store::screen::network::NetworkPlace;
 use crate::view_model::inspect::inside::in_place_of_logs;
-use crate::view_model::log_diagram::context;
 use crate::view_model::network::drawing::network_diagram;
 use crate::view_model::page::main_pane::main_pane;
 use diagram::Still;
@@ -21,7 +20,7 @@ pub fn diagrams(store: &Store) -> Vec<Still> {
         stills.push(main_pane(store, store.view.sizes.logs).still());
     }
     if screen.network_place() != Some(NetworkPlace::Main) {
-        stills.extend(network_diagram(store, &context(store)).map(|it| Still::of_network(&it)));
+        stills.extend(network_diagram(store).map(|it| Still::of_network(&it)));
     }
     stills
 }

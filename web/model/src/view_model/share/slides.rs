@@ -19,13 +19,14 @@ use crate::view_model::inspect::inside::{self, InsideVm};
 use crate::view_model::labels::Choice;
 use crate::view_model::lecture::TitleSlideVm;
 use crate::view_model::lecture::drawing::{SlideDrawingVm, slide_drawing};
-use crate::view_model::log_diagram::context;
 use crate::view_model::menu::{script, settings};
 use crate::view_model::narration;
-use crate::view_model::page::main_pane::{MainPaneVm, main_pane};
+use crate::view_model::network::drawing::network_of_size;
+use crate::view_model::page::main_pane::main_pane;
 use crate::view_model::playback::timeline::{TimelineVm, timeline, tracks};
 use crate::view_model::rich_text::plain;
 use caption::Caption;
+use diagram::Marks;
 use diagram::{NetworkVm, Point};
 use paragraph::Paragraph;
 use std::rc::Rc;
@@ -151,7 +152,7 @@ pub struct SlideVm {
     pub name: String,
     pub prefs: Prefs,
     /// `None` on a title slide, and if `inside` takes its place.
-    pub diagram: Option<MainPaneVm>,
+    pub diagram: Option<Marks>,
     pub inside: Option<Rc<InsideVm>>,
     /// The drawing to the left of the logs.
     pub network: Option<Rc<NetworkVm>>,
@@ -250,7 +251,7 @@ fn picture(store: &Store, number: usize, text: &[Paragraph], room: Size) -> Slid
         name: format!("{:03}", number),
         prefs: Prefs { depth: store.screen().depth(), ..view.prefs },
         diagram: (logs_size.height > 0.0).then(|| main_pane(store, beside_network)),
-        network: has_network.then(|| Rc::new(diagram::network(&context(store), network_size))),
+        network: has_network.then(|| network_of_size(store, network_size)),
         inside: None,
         logs_size,
         sequence_diagram,

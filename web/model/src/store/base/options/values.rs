@@ -9,7 +9,7 @@ use crate::typed::shorten;
 use activity::lecture::LectureLink;
 use activity::{PracticeLinkError, path, url};
 use course::link::Link;
-use diagram::subject::Diagram;
+use diagram::request::look::Diagram;
 use predict::{Kind, Kinds};
 use script::library::DEFAULT_NODES;
 use std::ops::RangeInclusive;

@@ -2,7 +2,7 @@
 use super::*;
 use crate::action::{Client, ShareFormat};
 use crate::view_model::lecture::speaker::speaker;
-use crate::view_model::log_diagram::context;
+use crate::view_model::log_diagram::request;
 
 #[test]
 fn editing_a_prepared_damaged_or_outdated_lecture_makes_a_copy() {
@@ -123,15 +123,15 @@ fn the_list_of_a_lesson_adds_any_card_but_skips_no_question() {
 #[test]
 fn an_added_slide_restores_the_diagram_and_adding_leaves_the_diagram_unchanged() {
     let picture = |tab: &Tab| {
-        let it = context(&tab.store);
+        let it = request(&tab.store, Default::default());
         (
-            it.run.evidence,
-            it.run.nodes,
-            it.run.messages,
+            it.evidence,
+            it.run.lab().nodes(),
+            it.run.lab().messages(),
             it.subject.nodes,
             it.narrated.nodes,
             it.selection.preferred_leader,
-            it.lesson.is_open,
+            it.details,
         )
     };
     for url in ["nodes=3", "lesson=01", "path=01:start"] {

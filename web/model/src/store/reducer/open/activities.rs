@@ -1,11 +1,11 @@
 //! Opens the run of a lesson, of its worked solution or of a practice set.
-use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::catalogue;
 use crate::store::base::digest::Digest;
 use crate::store::base::notice::NoticeKind;
 use crate::store::base::pending::PendingStart;
+use crate::store::effect::Effect;
 use crate::store::run::playback::MAX_CARD_ANIMATION_MS;
 use crate::store::run::setup::{Setup, Source};
 use crate::store::storage::saved_run::SavedText;

@@ -1,12 +1,12 @@
 //! Replays the script of a saved run. A long replay is spread over frames and can be cancelled.
 
 use crate::action::{Panel, View};
-use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::digest::Digest;
 use crate::store::base::notice::Offer;
 use crate::store::base::saving::SaveState;
+use crate::store::effect::Effect;
 use crate::store::storage::saved_run::{RunToSave, SavedText};
 use script::Replay;
 use std::rc::Rc;

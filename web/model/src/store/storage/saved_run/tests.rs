@@ -3,8 +3,8 @@ use std::assert_matches;
 
 use super::*;
 use crate::action::{Client, Direction, Run, Study, Time, View};
-use crate::store::effect::Effect;
 use crate::store::Store;
+use crate::store::effect::Effect;
 use crate::store::study::lesson::{Lesson, LessonFiles};
 use cluster::input::{Input, NodeInput};
 

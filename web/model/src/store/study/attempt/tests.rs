@@ -9,10 +9,10 @@ mod two_browsers;
 
 use super::Score;
 use crate::action::{Action, Direction, Run, Study, View};
-use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::catalogue::{CHALLENGES, LESSONS};
+use crate::store::effect::Effect;
 use crate::store::fixture::lesson_files;
 use crate::store::study::lesson::LessonFiles;
 use crate::store::study::lesson_progress::LessonProgress;

@@ -1,11 +1,11 @@
 //! Finds the files of a lesson, and turns them into a lesson and its run.
 use super::{Lesson, LessonFiles, Lessons, Tool, subjects, tools};
-use crate::store::effect::Effect;
 use crate::i18n::{Locale, keys};
 use crate::store::base::catalogue;
 use crate::store::base::catalogue::LessonLocation;
 use crate::store::base::notice::NoticeText;
 use crate::store::base::options::Start;
+use crate::store::effect::Effect;
 use crate::store::run::setup::{Setup, Source};
 use crate::store::run::task::{Challenge, Task};
 use crate::store::study::StudyState;

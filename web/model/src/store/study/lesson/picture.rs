@@ -2,12 +2,14 @@
 use super::subjects::{Cues, Stretch};
 use super::{Lesson, in_language};
 use crate::i18n::Locale;
+use crate::store::base::diagram_choice::DiagramChoice;
 use crate::store::base::prefs::{Depth, Tab};
 use crate::subject::{Layers, Subject};
 use causes::evidence::Query;
 use course::lesson::{CardAnchor, LEAVES_OUT};
 use diagram::Demand;
-use diagram::context::Goal;
+use diagram::request::details::Details;
+use diagram::request::room::Anchor;
 use script::InspectorCue;
 use timeline::Timeline;
 
@@ -52,6 +54,11 @@ impl Lesson {
         Some(if self.shows_outcome { &card.answered } else { &card.asked })
     }
 
+    /// Returns the diagram and the focus that the author has chosen for the current picture.
+    pub(crate) fn diagram(&self) -> Option<&DiagramChoice> {
+        self.picture().map(|cues| &cues.choice)
+    }
+
     pub(super) fn cues_of(&self, anchor: &CardAnchor) -> Option<&Cues> {
         self.cues.iter().find(|cues| cues.anchor.name == anchor.name)
     }
@@ -84,7 +91,7 @@ impl Lesson {
 
     /// Returns the nodes and the log length that determine the diagram's layout, if the current
     /// card is the goal.
-    pub(crate) fn pictured_goal(&self) -> Option<&Goal> {
+    pub(crate) fn pictured_goal(&self) -> Option<&Anchor> {
         self.picture()?.goal.as_ref()
     }
 
@@ -127,5 +134,23 @@ impl Lesson {
     /// Returns the view of the current card.
     pub fn depth(&self) -> Depth {
         self.picture().map_or(Depth::Paper, |cues| cues.view.depth)
+    }
+}
+
+/// Returns the details of a lesson's pictures. Its text introduces things one by one, can refer to
+/// the column of an election, and chooses the delays of the links only for its timing.
+pub(crate) fn details_in_lesson(is_about_subject: bool) -> Details {
+    Details {
+        is_about_subject,
+        focus_only_opens: is_about_subject,
+        keeps_elections: true,
+        notes_snapshots: true,
+        has_unknown_commits: true,
+        has_full_legend: true,
+        hides_link_settings: true,
+        hides_paper_progress: true,
+        ignores_full_window: true,
+        hides_still_heartbeats: true,
+        ..Details::default()
     }
 }

@@ -8,15 +8,21 @@ mod view;
 pub(super) use stretches::Stretch;
 pub(super) use view::CardView;
 
+use super::picture::details_in_lesson;
 use crate::store::base::diagram_choice::DiagramChoice;
 use crate::store::base::prefs::Depth;
 use crate::subject::{Diagram, Layer, Layers, Subject, add_names, add_operands, plain_text};
 use causes::evidence::{Evidence, Kind, Query, last_delivery, next_to_arrive};
 use cluster::view::NodeView;
 use course::lesson::{CardAnchor, GOAL, LEAVES_OUT, Text};
-use diagram::Demand;
-use diagram::context::{DiagramContext, Goal, LessonContext, Mode, Narrated};
-use diagram::disclosure::{Disclosure, Quiz};
+use diagram::request::details::Details;
+use diagram::request::disclosure::Disclosure;
+use diagram::request::highlights::Highlights;
+use diagram::request::look::Look;
+use diagram::request::moment::Earlier;
+use diagram::request::narrated::Narrated;
+use diagram::request::room::{Anchor, Fit, Room};
+use diagram::{Demand, PaneSize, Request};
 use script::{AnswerKind, Question, Run, SubjectCues};
 
 /// The nodes that have changed since the previous card join a card's subject only if there are at
@@ -32,10 +38,11 @@ pub(super) struct Cues {
     pub query: Query,
     pub view: CardView,
     layers: Layers,
+    pub choice: DiagramChoice,
     subject: Subject,
     /// What the diagram needs room for. A goal has none, because it is laid out like free play.
     pub demand: Option<Demand>,
-    pub goal: Option<Goal>,
+    pub goal: Option<Anchor>,
     /// The cards that have the same scale as this card and its outcome.
     pub stretch: Stretch,
     /// The picture after the card's question is answered. A hypothetical question
@@ -134,13 +141,8 @@ impl Director<'_> {
         let since = earlier.map_or(self.since, |it| it.position);
         // Only the etcd view has separate rows for `unstable`, `Storage` and the WAL.
         let depth = if layers(&shown).has(Layer::Storage) { Depth::Etcd } else { view.depth };
-        let choice = DiagramChoice::of_cues(looks.iter().copied()).unwrap_or_default();
-        let subject = Subject {
-            layers: layers(&shown),
-            diagram: choice.diagram,
-            focus: choice.focus,
-            ..Subject::default()
-        };
+        let mut choice = DiagramChoice::of_cues(looks.iter().copied()).unwrap_or_default();
+        let subject = Subject { layers: layers(&shown), ..Subject::default() };
         let mut cues = Cues {
             view: CardView { depth, ..view },
             query: Query {
@@ -149,7 +151,8 @@ impl Director<'_> {
                 ..self.query(anchor, since)
             },
             layers: self.layers(anchor, layers(&shown), layers(&hidden)),
-            subject: self.subject(anchor, lines, subject, depth),
+            subject: self.subject(anchor, lines, subject, &mut choice, depth),
+            choice,
             anchor: anchor.clone(),
             demand: None,
             goal: None,
@@ -174,36 +177,36 @@ impl Director<'_> {
     /// Returns what the diagram needs room for at the run's current position. `question` is the
     /// unanswered question in that picture, if any.
     fn demand(&self, cues: &Cues, subject: Subject, question: Option<&Question>) -> Demand {
-        let (timeline, anchor, depth) = (&self.run.timeline, &cues.anchor, cues.view.depth);
-        let quiz = if question.is_some() { Quiz::LessonAsks } else { Quiz::None };
-        let mut context = DiagramContext {
-            lesson: LessonContext {
-                mode: Mode::Card,
-                is_open: true,
-                is_for_field: cues.view.is_for_field,
-                disclosure: Disclosure::new(quiz, cues.shown_layers()),
-                named: subject.values.clone(),
-                ..LessonContext::free_play()
-            },
+        let (run, DiagramChoice { diagram, focus, .. }) = (&self.run.timeline, cues.choice.clone());
+        let hidden = Layers::ALL.without(cues.shown_layers());
+        let look = Look { diagram, depth: cues.view.depth, focus, hidden };
+        Demand::of(&Request {
+            room: Room { fit: Fit::Tight, ..Room::default() },
             narrated: Narrated { nodes: subject.nodes.clone(), ..Narrated::default() },
+            evidence: Evidence::find(run, &cues.query),
+            earlier: Earlier::Ignored,
+            details: Details {
+                keeps_paper_values: cues.view.is_for_field,
+                ..details_in_lesson(true)
+            },
+            disclosure: if question.is_some() { Disclosure::NO_VERDICTS } else { Disclosure::ALL },
+            highlights: Highlights {
+                focus: focused_entry(&cues.anchor),
+                asks_index: question.is_some_and(|it| it.kind == AnswerKind::Index),
+                named: subject.values.clone(),
+                ..Highlights::default()
+            },
             subject,
-            depth,
-            ..DiagramContext::of_run(timeline)
-        };
-        context.run.evidence = Evidence::find(timeline, &cues.query);
-        context.run.recent = Default::default();
-        context.lesson.highlights.focus = focused_entry(anchor);
-        context.lesson.highlights.asks_index =
-            question.is_some_and(|it| it.kind == AnswerKind::Index);
-        Demand::of_context(&context)
+            ..Request::new(run, look, PaneSize::default())
+        })
     }
 
     /// Returns the nodes and the log length that the goal card's diagram keeps in view. The run
     /// must be at that card. The worked solution is ignored, because the layout would give it away.
-    fn goal(&self, subject: Subject) -> Goal {
+    fn goal(&self, subject: Subject) -> Anchor {
         let mut nodes = subject.mentioned;
         nodes.extend(self.run.goals.iter().take(1).flat_map(|goal| goal.condition.nodes()));
-        Goal { nodes, entries: self.nodes.iter().map(|node| node.log.last).max().unwrap_or(0) }
+        Anchor { nodes, entries: self.nodes.iter().map(|node| node.log.last).max().unwrap_or(0) }
     }
 
     /// Returns the query for the evidence of a card, and leaves the run at that card.
@@ -227,11 +230,13 @@ impl Director<'_> {
     }
 
     /// Completes the subject that a picture's own `look` commands, on these lines, have `named`.
+    /// The Storage diagram gets a focus if it has none.
     fn subject(
         &mut self,
         anchor: &CardAnchor,
         lines: &[usize],
         named: Subject,
+        choice: &mut DiagramChoice,
         depth: Depth,
     ) -> Subject {
         let before = std::mem::replace(&mut self.nodes, self.run.timeline.lab().node_summaries());
@@ -258,15 +263,15 @@ impl Director<'_> {
         subject.add_nodes(looked_at.clone());
         subject.indexes.extend(changes.indexes);
 
-        if subject.diagram == Diagram::Storage && subject.focus.is_empty() {
+        if choice.diagram == Diagram::Storage && choice.focus.is_empty() {
             let node = anchor.look.map(|look| look.node).or(subject.nodes.first().copied());
-            subject.focus.extend(node);
+            choice.focus.extend(node);
         }
         // In the etcd view, the lanes are crowded, so a `look` keeps the other nodes as thin lines
         // until the next `look`.
         let names_nodes = is_recent || anchor.look.is_some() && depth == Depth::Etcd;
         if names_nodes && anchor.name != GOAL && !self.asks_for_node(anchor) {
-            let has_focus = !subject.focus.is_empty();
+            let has_focus = !choice.focus.is_empty();
             subject.featured =
                 Some(if has_focus { looked_at.collect() } else { subject.nodes.clone() });
         }
@@ -351,7 +356,7 @@ fn with_names(cues: &Cues, text: &Text) -> Subject {
     if let Some(card) = text.card(&cues.anchor.name) {
         add_names(&mut subject, &format!("{}\n{}", card.title, plain_text(&card.body)));
     }
-    if let (Some(featured), []) = (&mut subject.featured, &subject.focus[..]) {
+    if let (Some(featured), []) = (&mut subject.featured, &cues.choice.focus[..]) {
         featured.extend(&subject.mentioned);
     }
     subject

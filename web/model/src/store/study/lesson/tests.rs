@@ -7,11 +7,11 @@ mod reachable;
 
 use super::*;
 use crate::action::{Client, Deletion, Direction, Panel, Select, Study, Time, View};
-use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::options::Options;
 use crate::store::base::prefs::{Depth, Motion, Prefs};
+use crate::store::effect::Effect;
 use crate::view_model;
 use activity::Coursework;
 use cluster::input::{Input, NetworkInput, NodeInput};

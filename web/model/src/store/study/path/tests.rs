@@ -1,9 +1,9 @@
 //! Tests built-in paths, paths given in a URL, and moving along a path.
 use super::*;
 use crate::action::{Direction, Run, Study, Time, View};
-use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
+use crate::store::effect::Effect;
 use crate::store::study::lesson::LessonFiles;
 use course::lesson::Kind;
 use std::fs::read_to_string;

@@ -2,11 +2,11 @@ use std::assert_matches;
 
 use super::{QuestionCard, Reply};
 use crate::action::{Code, Command, Direction, Predict, Run, Select, Shortcut, Study, Time, View};
-use crate::store::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::options::Options;
 use crate::store::base::prefs::{Depth, Motion, Prefs};
+use crate::store::effect::Effect;
 use predict::{Answer, Choice, Kind, Misconception};
 
 const NEXT: Study = Study::TurnCard(Direction::Next);

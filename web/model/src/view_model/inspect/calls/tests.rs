@@ -5,7 +5,7 @@ use crate::action::{Client, Hover, Select, Time, View};
 use crate::store::Store;
 use crate::store::base::prefs::Tab;
 use crate::store::fixture::{at_backoff, each_step};
-use diagram::inspected::{Inspected, Target};
+use diagram::request::inspected::{Inspected, Target};
 use expect_test::expect;
 use raft_core::calls::Value;
 use std::rc::Rc;

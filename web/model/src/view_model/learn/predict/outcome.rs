@@ -2,17 +2,9 @@
 //! without the changes that would give away the answers to the step's later questions.
 use crate::store::study::predict::QuestionCard;
 use cluster::event::{Event, LogEvent};
-use cluster::view::NodeView;
+use diagram::request::moment::Outcome;
 use predict::{Kind, Question};
 use timeline::lab::Lab;
-
-/// The state after a decision.
-pub(crate) struct Outcome<'a> {
-    pub lab: &'a Lab,
-    pub nodes: Vec<NodeView>,
-    /// The events whose changes the diagram highlights.
-    pub events: &'a [Event],
-}
 
 /// Returns the outcome of a closed question. `before` is the simulator before its step.
 pub(crate) fn outcome<'a>(before: &Lab, card: &'a QuestionCard) -> Option<Outcome<'a>> {

@@ -4,9 +4,11 @@ use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::screen::sizes::Size;
 use crate::view_model::log_diagram::log_diagram;
+use crate::view_model::log_diagram::request;
 use crate::view_model::narration::narration;
 use crate::view_model::playback::timeline::timeline;
 use causes::evidence::Decision;
+use diagram::context::Context;
 use diagram::fixture::overlaps;
 use predict::{Answer, Misconception};
 use std::assert_matches;
@@ -55,16 +57,18 @@ fn every_misconception_is_named_in_both_languages_with_both_answers_and_a_lesson
 #[test]
 fn an_open_question_shows_nothing_of_its_step() {
     each_question(&[("practice", "3")], |store| {
-        let context = crate::view_model::log_diagram::context(store);
+        let request = request(store, diagram::PaneSize::new(956.0, 640.0));
+        let context = Context::new(&request);
         let asked = store.question().question.message.as_ref().map(|it| it.id);
         assert_eq!(
             Vec::from_iter(context.run.messages.iter().map(|it| it.id)),
             Vec::from_iter(asked)
         );
         assert!(context.run.events.is_empty() && context.run.deliveries.is_empty());
-        let vm = diagram::from_context(&context, diagram::PaneSize::new(956.0, 640.0));
+        let marks = diagram::draw(&request);
+        let vm = marks.lanes().unwrap();
         assert_eq!(vm.all(diagram::Role::Result).count(), 0);
-        assert_eq!(context.lesson.highlights.focus, None);
+        assert_eq!(request.highlights.focus, None);
         for node in &context.run.nodes {
             assert_eq!(context.last_unknowingly_committed_index(node), 0);
         }
@@ -201,8 +205,8 @@ fn the_diagram_shows_the_outcome_but_not_that_of_a_later_question() {
     store.open_script_text("cluster nodes=3 clock=off\ncampaign 1\nstabilize\n");
     store.reduce(Time::End);
     let shown = |store: &Store| {
-        let (context, node) =
-            (crate::view_model::log_diagram::context(store), store.question().question.node);
+        let (request, node) = (request(store, Default::default()), store.question().question.node);
+        let context = Context::new(&request);
         context.run.nodes[node as usize - 1].log.committed
     };
     // The last MsgApp has no entries, and announces the commit index 1.

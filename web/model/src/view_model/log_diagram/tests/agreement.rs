@@ -1,6 +1,6 @@
 //! Checks that the diagram in free play agrees with the English narration. The checks parse the
 //! sentences, so they are independent of the `StepSubject` from which the diagram is drawn.
-use super::{SIZE, context, log_diagram};
+use super::{SIZE, log_diagram, request};
 use crate::action::View;
 use crate::i18n::Locale;
 use crate::store::Store;
@@ -8,7 +8,8 @@ use crate::view_model::narration::{NarrationVm, narration};
 use crate::view_model::rich_text::plain;
 use causes::evidence::Decision;
 use cluster::view::MessageView;
-use diagram::transit::{MessageState, transits};
+use diagram::context::traffic::MessageState;
+use diagram::transit::transits;
 use diagram::{DiagramVm, Ground, Role};
 use raft_core::{NodeId, StateType};
 
@@ -211,7 +212,8 @@ pub(super) fn faults(store: &mut Store) -> Vec<String> {
     let is_long = words > MAX_WORDS || characters > MAX_CHINESE_CHARACTERS;
 
     let headline = plain(&narration.headline);
-    let context = context(store);
+    let request = request(store, SIZE);
+    let context = diagram::context::Context::new(&request);
     let label = transits(&context).into_iter().find(|it| it.is_narrated);
     let stop = Stop {
         store,
@@ -221,7 +223,7 @@ pub(super) fn faults(store: &mut Store) -> Vec<String> {
         vm: log_diagram(store, SIZE),
         headline,
     };
-    let report = plain(&store.run.describe_step(context.depth).render_report(Locale::EN));
+    let report = plain(&store.run.describe_step(request.look.depth).render_report(Locale::EN));
     // At a mark, the diagram can sum up the earlier steps, so its backoff need not match the
     // headline.
     let arcs = if context.run.evidence.is_summary { None } else { stop.arcs_fault() };

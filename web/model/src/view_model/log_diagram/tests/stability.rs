@@ -15,7 +15,7 @@ use cluster::prng::Prng;
 use cluster::view::NodeView;
 use diagram::fixture::moves::{Reason, Watcher};
 use diagram::fixture::oracle::{self, Oracle};
-use diagram::subject::Diagram;
+use diagram::request::look::Diagram;
 use diagram::{Arrangement, CellSize, DiagramVm, Drawing, Ground, Point, Role, Scale};
 use std::collections::BTreeMap;
 use test_support::panes::{Screen, other_embeds};

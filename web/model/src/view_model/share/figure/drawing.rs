@@ -6,22 +6,23 @@ use crate::action::{Time, View};
 use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::base::prefs::Tab;
-use crate::store::screen::figure::{Figure, FigureStop};
+use crate::store::screen::figure::{Figure, FigureStop, StopKind};
 use crate::view_model::inspect::source::{figure::code, sentence::sentence};
-use crate::view_model::log_diagram::context;
+use crate::view_model::log_diagram::request;
 use crate::view_model::menu::settings::disabled_rules_warning;
 use crate::view_model::narration::narration;
 use crate::view_model::page::embed::split_sentences;
-use crate::view_model::page::main_pane::{MainPaneVm, main_pane};
+use crate::view_model::page::main_pane::main_pane;
 use crate::view_model::rich_text::plain;
 use causes::calls::AtCall;
-use diagram::context::DiagramContext;
-use diagram::disclosure::{Disclosure, Quiz};
-use diagram::inspected::Inspected;
-use diagram::subject::{Diagram, Layer, Layers};
-use diagram::{Demand, PaneSize, Still};
+use diagram::Marks;
+use diagram::request::inspected::Inspected;
+use diagram::request::look::Diagram;
+use diagram::request::look::Layer;
+use diagram::request::moment::Call;
+use diagram::request::room::Fit;
+use diagram::{Demand, PaneSize, Request, Still};
 use raft_core::StateType;
-use std::rc::Rc;
 
 impl Width {
     /// Returns the room for a diagram in a figure of 700 or 360 px. Logs and Storage take only the
@@ -88,14 +89,16 @@ pub(super) fn each_diagram(
     store: &mut Store,
     figure: &Figure,
     width: Width,
-    visit: &mut dyn FnMut(&Store, FigureStop, MainPaneVm),
+    visit: &mut dyn FnMut(&Store, FigureStop, Marks),
 ) {
     let size = width.pane(figure.choice.diagram);
     let has_lanes = matches!(figure.choice.diagram, Diagram::Logs | Diagram::Storage);
     let mut demand = None;
     for &stop in figure.stops.iter().filter(|_| has_lanes) {
         store.go_to_stop(stop);
-        with_context(store, stop, &mut |it| demand = Some(Demand::of_figure(&it, demand.take())));
+        with_request(store, stop, size, &mut |it| {
+            demand = Some(Demand::of_series(&it, demand.take()))
+        });
     }
     for &stop in &figure.stops {
         store.go_to_stop(stop);
@@ -103,39 +106,39 @@ pub(super) fn each_diagram(
             visit(store, stop, main_pane(store, size));
             continue;
         }
-        with_context(store, stop, &mut |mut context| {
-            context.lesson.destination.clone_from(&demand);
-            visit(store, stop, MainPaneVm::Lanes(Rc::new(diagram::from_context(&context, size))));
+        with_request(store, stop, size, &mut |mut request| {
+            request.room.reserved.clone_from(&demand);
+            visit(store, stop, diagram::draw(&request));
         });
     }
 }
 
-/// Calls `visit` with the input of a stop's diagram, which can borrow the state within a call.
-fn with_context(store: &Store, stop: FigureStop, visit: &mut dyn FnMut(DiagramContext)) {
-    let step = stop.reach.map(|reach| (store.run.step_calls(), reach));
-    let at_call = step.as_ref().and_then(|(step, reach)| {
-        AtCall::within(&step.calls, *reach, [step.before.as_ref()?, store.lab()])
-    });
-    let mut context = context(store);
-    context.show_as_figure();
-    let mut hidden = Layers::default();
-    if context.subject.diagram == Diagram::Logs {
-        hidden.insert(Layer::Ready);
+/// Calls `visit` with the request for the lanes of a stop, which can borrow the state within a call.
+/// They are no larger than their content, and leave out the nodes outside the focus.
+fn with_request(store: &Store, stop: FigureStop, size: PaneSize, visit: &mut dyn FnMut(Request)) {
+    let mut request = request(store, size);
+    let focus = &request.look.focus;
+    request.selection.shown_nodes = (!focus.is_empty()).then(|| focus.clone());
+    (request.room.fit, request.room.prefers_commands) = (Fit::Natural, true);
+    if request.look.diagram == Diagram::Logs {
+        request.look.hidden.insert(Layer::Ready);
     }
-    if let Some(((step, reach), at_call)) = step.as_ref().zip(at_call.as_ref()) {
-        context.show_call(&step.calls, *reach, at_call, Inspected::default());
-        // A follower's function knows nothing of its leader's `Progress`.
-        if at_call.left.view.role != StateType::Leader {
-            hidden.insert(Layer::Progress);
-        }
+    let StopKind::Line(reach) = stop.kind else { return visit(request) };
+    let step = store.run.step_calls();
+    let labs = step.before.as_ref().map(|before| [before, store.lab()]);
+    let Some(state) = &labs.and_then(|labs| AtCall::within(&step.calls, reach, labs)) else {
+        return visit(request);
+    };
+    // A follower's function knows nothing of its leader's `Progress`.
+    if state.left.view.role != StateType::Leader {
+        request.look.hidden.insert(Layer::Progress);
     }
-    context.lesson.disclosure = Disclosure::new(Quiz::None, Layers::ALL.without(hidden));
-    visit(context);
+    visit(request.within(Call { calls: &step.calls, reach, state }, Inspected::default()));
 }
 
 fn with_words(store: &Store, stop: FigureStop, picture: Still, width: Width) -> StopVm {
     let scene = store.scene();
-    if let Some(reach) = stop.reach {
+    if let StopKind::Line(reach) = stop.kind {
         let headline = sentence(scene, &store.playback).map(|it| it.text).unwrap_or_default();
         let code = code(scene.locale, &store.run.step_calls(), reach, width.max_code_lines());
         return StopVm { picture, code, headline, reason: String::new() };

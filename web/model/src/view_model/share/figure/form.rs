@@ -9,7 +9,7 @@ use crate::view_model::labels::{self, Choice};
 use crate::view_model::share::embed_code;
 use crate::view_model::share::warnings::{WarningVm, link_warnings};
 use activity::url::encode;
-use diagram::subject::Diagram;
+use diagram::request::look::Diagram;
 use std::fmt::Write as _;
 
 #[derive(Clone, Debug, PartialEq)]

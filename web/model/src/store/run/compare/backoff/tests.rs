@@ -5,7 +5,7 @@ use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::narration::{self as told, NarrationVm};
 use crate::view_model::playback::controls::{ControlOptions, playback_controls};
 use diagram::fixture::overlaps;
-use diagram::subject::Diagram;
+use diagram::request::look::Diagram;
 use diagram::{DiagramVm, PaneSize, Role, Target};
 use expect_test::expect;
 use narration::rich_text::plain;

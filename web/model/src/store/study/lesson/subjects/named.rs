@@ -3,7 +3,7 @@ use super::Cues;
 use crate::subject::Layer;
 use causes::evidence::{Kind, delivery_of};
 use cluster::input::RequestId;
-use diagram::inspected::Target;
+use diagram::request::inspected::Target;
 use raft_core::NodeId;
 use script::{DrawnValue, Expression, SubjectCue};
 use timeline::Timeline;

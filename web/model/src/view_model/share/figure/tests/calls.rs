@@ -5,6 +5,7 @@ use crate::action::{Code, Time};
 use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::fixture::at_backoff;
+use crate::store::screen::figure::StopKind;
 use crate::view_model::share::figure::drawing::each_diagram;
 use crate::view_model::share::figure::{StopVm, Width};
 use causes::calls::{FunctionText, SourceTarget, call_name};
@@ -87,7 +88,8 @@ fn check_call(store: &Store, call: &Call, at: &str) -> BTreeSet<String> {
         let (own_store, mut lines) = (&mut Store::of_figure(&figure, Locale::EN), Vec::new());
         each_diagram(own_store, &figure, width, &mut |_, stop, pane| {
             let vm = pane.lanes().unwrap();
-            lines.push(stop.reach.unwrap().line);
+            let StopKind::Line(reach) = stop.kind else { panic!("{stop:?}") };
+            lines.push(reach.line);
             for variable in vm.all(Role::Variable) {
                 let words = variable.words();
                 assert!(is_true(vm, variable, call, &lines), "{at}, {width:?} {lines:?}: {words}");

@@ -7,7 +7,7 @@ use crate::store::fixture::url_options;
 use crate::view_model::share::figure::file::FigureFile;
 use crate::view_model::share::{share, text_to_copy};
 use course::link::Link;
-use diagram::subject::Diagram;
+use diagram::request::look::Diagram;
 
 /// n3 is cut off and has `apart`. `later` is in a write, a caption and a mark after `shown`.
 const SCRIPT: &str = "cluster nodes=3 seed=1 clock=off

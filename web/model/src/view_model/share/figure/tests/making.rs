@@ -8,7 +8,7 @@ use crate::view_model::share::figure::Width;
 use crate::view_model::share::figure::file::FigureFile;
 use crate::view_model::share::{share, text_to_copy};
 use cluster::input::{Input, NodeInput};
-use diagram::subject::Diagram;
+use diagram::request::look::Diagram;
 use expect_test::expect;
 
 fn of_repair() -> Store {

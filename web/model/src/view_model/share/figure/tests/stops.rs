@@ -4,12 +4,12 @@ use super::{in_layout, random_run};
 use crate::action::{Select, Time};
 use crate::i18n::Locale;
 use crate::store::Store;
-use crate::view_model::page::main_pane::MainPaneVm;
 use crate::view_model::share::figure::Width;
 use crate::view_model::share::figure::drawing::each_diagram;
+use diagram::Marks;
 use diagram::fixture::oracle::{Oracle, network};
 use diagram::fixture::overlaps;
-use diagram::subject::Diagram;
+use diagram::request::look::Diagram;
 use diagram::{DiagramVm, Role};
 use std::collections::BTreeMap;
 use test_support::sweep;
@@ -44,10 +44,10 @@ fn faults_of_layout(store: &Store, width: Width, room: i32) -> Vec<String> {
     each_diagram(own_store, &figure, width, &mut |store, stop, pane| {
         let run = &store.run.timeline;
         let found = match &pane {
-            MainPaneVm::Lanes(vm) => {
+            Marks::Lanes(vm) => {
                 [oracle.faults(run, vm), overlaps::faults(vm), places.moves(vm, is_long)].concat()
             }
-            MainPaneVm::Network(vm) => {
+            Marks::Network(vm) => {
                 [network::faults(run, figure.depth, vm), overlaps::faults_of_network(vm)].concat()
             }
         };

@@ -4,14 +4,14 @@ use super::{shown, walk};
 use crate::action::{Action, Client, Run, Time};
 use crate::store::Store;
 use crate::store::base::prefs::{Depth, Motion};
-use crate::view_model::log_diagram::context;
+use crate::view_model::log_diagram::request;
 use crate::view_model::network::messages::messages;
 use crate::view_model::rich_text::plain;
 use causes::evidence::{Decision, Part};
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
 use cluster::prng::Prng;
 use cluster::view::NodeView;
-use diagram::context::DiagramContext;
+use diagram::context::Context;
 use raft_core::{Index, StateType};
 use std::collections::BTreeSet;
 use test_support::sweep;
@@ -73,7 +73,7 @@ fn fraction(text: &str) -> Option<(usize, usize)> {
 struct Frame<'a> {
     store: &'a Store,
     headline: String,
-    drawn: DiagramContext<'a>,
+    drawn: Context<'a>,
 }
 
 impl Frame<'_> {
@@ -183,7 +183,7 @@ impl Frame<'_> {
         }
         // The headline must describe the current step or state. The narration's oracle checks that
         // such headlines are true.
-        let (depth, locale) = (self.drawn.depth, store.locale());
+        let (depth, locale) = (store.screen().depth(), store.locale());
         let of_state = narration::describe_step(store.lab(), &[], depth);
         let own = [store.run.explain_step(depth), store.run.describe_step(depth), of_state];
         let is_result = narration.is_result;
@@ -240,7 +240,10 @@ fn no_statement_about_the_present_contradicts_the_picture() {
                     let headline = plain(&shown(&store).headline);
                     // This output appears only if the test fails.
                     println!("seed {seed}, step {}: {headline}", store.position());
-                    kinds.extend(Frame { store: &store, headline, drawn: context(&store) }.check());
+                    let request = request(&store, Default::default());
+                    kinds.extend(
+                        Frame { store: &store, headline, drawn: Context::new(&request) }.check(),
+                    );
                 }
                 if store.playback.is_holding() {
                     waits.insert(store.position());
