@@ -1,59 +1,54 @@
-//! The log diagram, with one lane for each node under a shared ruler of indexes, and the drawing of
-//! the network.
+//! Draws the diagrams. [`draw`] turns a [`Request`] into [`Marks`], which the web app renders and the
+//! crate `svg` writes as a file.
 //!
-//! [`from_context`] and [`network`] turn a [`context::DiagramContext`] into the plain data that the
-//! web app renders. The crate has three parts, and each uses only those before it:
-//!
-//! 1. `content` decides what is shown, but not where. It also writes the text for screen readers.
-//! 2. `layout` decides where things go.
-//! 3. `marks` draws the content in that layout.
-//!
-//! `choice` tries several contents and layouts before `marks` draws the best.
+//! Each diagram has a module: `logs`, `storage`, `backoff` and `network`. They read the request
+//! through a [`context::Context`], and share the words in `content` and the shapes in `marks`.
 //!
 //! This crate knows nothing of the app's store or of the browser. It is internal: its items are
 //! public only for the web app, and change freely.
 #![allow(missing_docs, reason = "a name that explains itself needs no comment")]
 #![forbid(unsafe_code)]
 
-mod choice;
+pub mod backoff;
 mod content;
+pub mod context;
+mod demand;
 #[cfg(any(test, feature = "fixtures"))]
 pub mod fixture;
-mod layout;
+mod geometry;
+mod logs;
 mod marks;
+mod network;
 pub mod request;
+pub mod sequence;
+mod storage;
 #[cfg(test)]
 mod tests;
 
-pub use content::context::run::progress_of;
-pub use content::demand::Demand;
 pub use content::entries::change_label;
 pub use content::message_look::{MarkerKind, MessageLook, MessageStyle};
-pub use content::network::movement::Movement;
-pub use content::screen_reader::{DiagramTextVm, TableVm};
-pub use content::sequence::MessageWords;
-pub use content::{
-    context, focus, labels, meaning, message_fields, palette, probes, style, transit,
-};
+pub use content::{labels, meaning, message_fields, palette, style, transit};
+pub use context::run::progress_of;
+pub use demand::Demand;
 pub use font::Font;
-pub use layout::arrangement::{Arrangement, CellSize, Folding, LaneForm};
-pub use layout::curve::{Curve, Track};
-pub use layout::geometry::{PaneSize, Point, Rect};
-pub use layout::scale::{MAX_LARGE_LANES, Scale};
+pub use geometry::curve::{Curve, Track};
+pub use geometry::scale::Scale;
+pub use geometry::{PaneSize, Point, Rect};
+pub use logs::content::focus;
+pub use logs::content::screen_reader::{DiagramTextVm, TableVm};
+pub use logs::layout::arrangement::{Arrangement, CellSize, Folding, LaneForm};
+pub use logs::layout::scale::MAX_LARGE_LANES;
+pub use logs::marks::legend;
+pub use logs::marks::traffic::{MessageLayerVm, MessageVm, SwarmGroupVm};
+pub use logs::vm::{DiagramVm, Ground, HeadVm, LaneVm, RingVm};
+pub use marks::drawing::{AnimationTiming, Drawing};
 pub use marks::mark::{Group, Mark, Role, Shape, Target, Text};
-pub use marks::network::{Frame, NetworkVm, NodeOptionVm, Spot, Stage, TrafficVm};
 pub use marks::still::{Layer, Still};
 pub use marks::symbol::Symbol;
-pub use marks::traffic::{MessageLayerVm, MessageVm, SwarmGroupVm};
-pub use marks::vm::{AnimationTiming, DiagramVm, Drawing, Ground, HeadVm, LaneVm, RingVm};
-pub use marks::{legend, sequence};
+pub use network::content::movement::Movement;
+pub use network::marks::{Frame, NetworkVm, NodeOptionVm, Spot, Stage, TrafficVm};
+pub use sequence::words::MessageWords;
 
-use choice::Candidate;
-use content::network::Network;
-use content::picture::Picture;
-use content::probes::ProbesContext;
-use content::screen_reader;
-use content::thin::Bystanders;
 use context::Context;
 pub use request::Request;
 use request::look::Diagram;
@@ -71,11 +66,11 @@ pub enum Marks {
 pub fn draw(request: &Request) -> Marks {
     let context = Context::new(request);
     let lanes = match request.look.diagram {
-        Diagram::Logs | Diagram::Storage => lanes(&context, request.size),
-        Diagram::Backoff => marks::probes::draw(&ProbesContext::new(request), request.size),
-        Diagram::Network => return Marks::Network(Rc::new(network(&context, request.size))),
+        Diagram::Logs | Diagram::Storage => logs::draw(&context, request.size),
+        Diagram::Backoff => backoff::draw(request),
+        Diagram::Network => return Marks::Network(Rc::new(network::draw(&context, request.size))),
     };
-    let network = request.network.beside_lanes.map(|size| Rc::new(network(&context, size)));
+    let network = request.network.beside_lanes.map(|size| Rc::new(network::draw(&context, size)));
     Marks::Lanes(Rc::new(DiagramVm { network, ..lanes }))
 }
 
@@ -102,21 +97,4 @@ impl Marks {
             Self::Network(network) => Still::of_network(network),
         }
     }
-}
-
-fn lanes(context: &Context, size: PaneSize) -> DiagramVm {
-    let Candidate { picture, layout } = choice::best(context, size);
-    let mut vm = marks::draw(&picture, &layout);
-    // Screen readers need no room, so a repair takes no lane from them.
-    if context.rules.holds_repair && picture.lanes.iter().any(|it| it.thin.is_some()) {
-        let full = Picture::featuring(context, None, Bystanders::Full);
-        vm.text = Rc::new(screen_reader::text(&full, &layout.columns.spans()));
-    }
-    vm
-}
-
-fn network(context: &Context, size: PaneSize) -> NetworkVm {
-    let traffic = &context.run.traffic;
-    let is_moving = traffic.is_moving && traffic.now_ms.is_some();
-    marks::network::draw(Network::new(context), size, context.audience, is_moving)
 }

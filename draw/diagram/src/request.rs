@@ -12,7 +12,7 @@ pub mod room;
 pub mod selection;
 pub mod subject;
 
-use crate::layout::geometry::PaneSize;
+use crate::geometry::PaneSize;
 use backoff::BackoffChoices;
 use causes::evidence::{Count, Evidence, Kind, Outcome, Query};
 use cluster::event::{Event, NetworkEvent};

@@ -21,6 +21,8 @@ use crate::fixture::{
     cluster_with_proposal, elected_cluster, figure_7, leader, long_logs, long_logs_context,
     overlaps, propose, push_input, step_until_event,
 };
+use crate::logs::content::picture::Picture;
+use crate::logs::content::thin::Bystanders;
 use crate::request::look::Look;
 use crate::request::room::Fit;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};

@@ -1,8 +1,8 @@
 //! The client that contacts a node. It is shown if its request is pending, has just ended, or is
 //! named by a card.
-use super::context::Context;
 use super::labels;
 use super::style::Tone;
+use crate::context::Context;
 use crate::request::inspected::Target;
 use crate::request::look::Layer;
 use cluster::event::{ClientEvent, Event};
@@ -34,7 +34,7 @@ pub(crate) struct Client {
 }
 
 impl Client {
-    pub(super) fn new(context: &Context, node: NodeId) -> Option<Self> {
+    pub(crate) fn new(context: &Context, node: NodeId) -> Option<Self> {
         if context.run.evidence.history.is_some() || !context.shows(Layer::Clients) {
             return None;
         }
@@ -142,7 +142,7 @@ fn is_stale(context: &Context, view: &RequestView) -> bool {
     }
 }
 
-pub(super) fn request_label(view: &RequestView) -> String {
+pub(crate) fn request_label(view: &RequestView) -> String {
     match &view.request {
         Request::Get { key, .. } => format!("get {}", escape_control_chars(key.clone())),
         request => request.to_string(),
@@ -150,7 +150,7 @@ pub(super) fn request_label(view: &RequestView) -> String {
 }
 
 /// Returns alternative texts for a request's outcome, longest first. An open request has none.
-pub(super) fn response_wordings(context: &Context, view: &RequestView) -> Vec<String> {
+pub(crate) fn response_wordings(context: &Context, view: &RequestView) -> Vec<String> {
     let Some(ending) = &view.ending else {
         return Vec::new();
     };

@@ -1,7 +1,7 @@
 //! The content of a count's column: its heading, each voter's status, and the result.
-use super::context::Context;
 use super::labels;
 use super::style::Tone;
+use crate::context::Context;
 use crate::request::look::Layer;
 use causes::evidence::{Count, Decision, Half, Kind, Outcome, Part, VoterSet};
 use i18n::{Key, args, keys};
@@ -47,7 +47,7 @@ impl CountColumn {
 }
 
 /// Returns the columns of each panel of counts, most important first.
-pub(super) fn panels(context: &Context) -> Vec<Vec<CountColumn>> {
+pub(crate) fn panels(context: &Context) -> Vec<Vec<CountColumn>> {
     let evidence = &context.run.evidence;
     let shown = evidence.counts.iter().filter(|count| is_shown(context, count));
     let mut panels = Vec::from_iter(shown.map(|count| columns(context, &in_view(context, count))));
@@ -360,6 +360,6 @@ fn describe(
 }
 
 /// Returns whether the columns of a panel count the votes of an election.
-pub(super) fn are_votes(columns: &[CountColumn]) -> bool {
+pub(crate) fn are_votes(columns: &[CountColumn]) -> bool {
     columns.iter().any(|it| matches!(it.decision, Some(Decision::Election { .. })))
 }

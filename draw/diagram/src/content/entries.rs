@@ -1,8 +1,8 @@
 //! The texts of an entry: the text in its cell, and its description.
-use super::context::Context;
-use super::index_set::Span;
 use super::labels;
-use crate::content::context::entry_source::EntrySource;
+use crate::context::Context;
+use crate::context::entry_source::EntrySource;
+use crate::demand::index_set::Span;
 use causes::first_where;
 use causes::why::{Variable, Watch};
 use cluster::view::{Durability, EntryView, NodeView};
@@ -35,7 +35,7 @@ pub(crate) struct Entry {
 }
 
 /// Returns the entries of a node's log within `span`.
-pub(super) fn in_log(context: &Context, node: NodeId, (first, last): Span) -> Vec<Entry> {
+pub(crate) fn in_log(context: &Context, node: NodeId, (first, last): Span) -> Vec<Entry> {
     let offset = context.run.node(node).map_or(0, |it| it.log.unstable_offset);
     let entry = |view: &EntryView| {
         let is_in_unstable = context.is_etcd_view() && view.index >= offset;
@@ -61,7 +61,7 @@ pub(super) fn in_log(context: &Context, node: NodeId, (first, last): Span) -> Ve
 
 impl Entry {
     /// Returns an entry with only its term and its command.
-    pub(super) fn plain(context: &Context, node: NodeId, view: &EntryView) -> Self {
+    pub(crate) fn plain(context: &Context, node: NodeId, view: &EntryView) -> Self {
         let kind = match view.text.split_once(' ') {
             _ if view.conf_change => context.text(keys::PICTURE_CELL_KIND_CHANGE),
             Some((verb @ ("cas" | "del"), _)) => verb.to_owned(),
@@ -84,7 +84,7 @@ impl Entry {
 
 /// Returns the text for an entry's cell: its command, `no-op`, or the name of its membership
 /// change.
-pub(super) fn command(context: &Context, node: NodeId, entry: &EntryView) -> String {
+pub(crate) fn command(context: &Context, node: NodeId, entry: &EntryView) -> String {
     match change(context, node, entry) {
         Some(change) if is_joint(&change) => context.text(keys::PICTURE_CHANGE_ENTER),
         Some(change) => change_label(context.locale, &change),
@@ -95,7 +95,7 @@ pub(super) fn command(context: &Context, node: NodeId, entry: &EntryView) -> Str
 }
 
 /// Describes an entry's data in words, for tooltips and screen readers.
-pub(super) fn describe(context: &Context, node: NodeId, entry: &EntryView) -> String {
+pub(crate) fn describe(context: &Context, node: NodeId, entry: &EntryView) -> String {
     if !entry.conf_change {
         return command(context, node, entry);
     }
@@ -109,7 +109,7 @@ pub(super) fn describe(context: &Context, node: NodeId, entry: &EntryView) -> St
 }
 
 /// Returns the membership change in a node's entry, if it has one whose data is known.
-pub(super) fn change(context: &Context, node: NodeId, entry: &EntryView) -> Option<ConfChangeV2> {
+pub(crate) fn change(context: &Context, node: NodeId, entry: &EntryView) -> Option<ConfChangeV2> {
     // The entry might have been replaced by another at the same index.
     if !entry.conf_change || context.run.term_at(node, entry.index) != Some(entry.term) {
         return None;
@@ -119,7 +119,7 @@ pub(super) fn change(context: &Context, node: NodeId, entry: &EntryView) -> Opti
 
 /// Returns whether a change enters a joint configuration whose voters differ. etcd makes several
 /// new learners a joint change too, but they add no voter.
-pub(super) fn is_joint(change: &ConfChangeV2) -> bool {
+pub(crate) fn is_joint(change: &ConfChangeV2) -> bool {
     let is_learner =
         |it: &ConfChangeSingle| it.change_type == ConfChangeType::ConfChangeAddLearnerNode;
     change.enter_joint().is_some() && !change.changes.iter().all(is_learner)
@@ -160,7 +160,7 @@ pub fn change_label(locale: Locale, change: &ConfChangeV2) -> String {
 
 /// Returns, for each command that the card names, the last index at which it occurs in a node's
 /// log.
-pub(super) fn named_commands(context: &Context, node: &NodeView) -> Vec<Index> {
+pub(crate) fn named_commands(context: &Context, node: &NodeView) -> Vec<Index> {
     let commands = &context.subject.commands;
     if commands.is_empty() {
         return Vec::new();
@@ -172,13 +172,13 @@ pub(super) fn named_commands(context: &Context, node: &NodeView) -> Vec<Index> {
 }
 
 /// Returns the indexes of the commands that the card names, in all logs.
-pub(super) fn indexes_of_commands(context: &Context) -> Vec<Index> {
+pub(crate) fn indexes_of_commands(context: &Context) -> Vec<Index> {
     context.run.nodes.iter().flat_map(|node| named_commands(context, node)).collect()
 }
 
 /// Returns the runs of entries with the same term within `span`, newest first. A binary search
 /// finds them, because terms never decrease along a log.
-pub(super) fn term_runs(
+pub(crate) fn term_runs(
     entries: &dyn EntrySource,
     node: NodeId,
     (first, mut last): Span,
@@ -207,7 +207,7 @@ pub(crate) struct Snapshot {
 }
 
 impl Snapshot {
-    pub(super) fn new(context: &Context, node: &NodeView) -> Option<Self> {
+    pub(crate) fn new(context: &Context, node: &NodeView) -> Option<Self> {
         let index = node.log.snapshot.0;
         if index == 0 {
             return None;
@@ -218,7 +218,7 @@ impl Snapshot {
 
     /// Returns the block for the compacted entries up to `index`. `snapshot` is the index of the
     /// snapshot, which can be higher.
-    pub(super) fn covering(
+    pub(crate) fn covering(
         context: &Context,
         index: Index,
         snapshot: Index,
@@ -236,7 +236,7 @@ impl Snapshot {
 
 /// Returns the index of a node's latest snapshot. It can be above the last compacted index, because
 /// the node keeps some covered entries for followers that are slightly behind.
-pub(super) fn snapshot_index(node: &NodeView) -> Index {
+pub(crate) fn snapshot_index(node: &NodeView) -> Index {
     let files = node.host.snapshots.iter().map(|file| file.index);
     files.filter(|file| *file <= node.log.machine).fold(node.log.snapshot.0, Index::max)
 }

@@ -1,10 +1,10 @@
 //! The head of a lane: the node, its role, its term and one status.
-use super::context::Context;
 use super::labels;
 use super::rows::Row;
 use super::side::Panel;
 use super::style::RoleStyle;
 use super::values::Value;
+use crate::context::Context;
 use crate::request::highlights::Highlight;
 use crate::request::inspected::Target;
 use crate::request::look::Layer;
@@ -36,7 +36,7 @@ pub(crate) struct Status {
 }
 
 impl Head {
-    pub(super) fn new(context: &Context, row: &Row, side: &[Panel]) -> Self {
+    pub(crate) fn new(context: &Context, row: &Row, side: &[Panel]) -> Self {
         let node = row.node;
         let (mut has_new_role, mut has_new_term) = (false, false);
         for event in context.run.events {
@@ -80,7 +80,7 @@ impl Head {
     }
 }
 
-pub(super) fn answer(context: &Context, node: NodeId) -> Option<Status> {
+pub(crate) fn answer(context: &Context, node: NodeId) -> Option<Status> {
     let highlight = context.highlights.node(node)?;
     let key = match highlight {
         Highlight::Picked => keys::PICTURE_HEAD_PICKED,
@@ -202,7 +202,7 @@ fn is_removed(context: &Context, node: &NodeView) -> bool {
 /// Says whether a node is an old voter, a new voter or both in a joint configuration. If only the
 /// leader knows that, or only the leader knows that the node is a learner, the text names the
 /// leader.
-pub(super) fn membership(context: &Context, node: &NodeView) -> Option<Vec<String>> {
+pub(crate) fn membership(context: &Context, node: &NodeView) -> Option<Vec<String>> {
     // A crashed node has only the configuration in its snapshot.
     if node.up
         && let Some(half) = joint_half(&node.config, node.id)

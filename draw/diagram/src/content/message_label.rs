@@ -1,12 +1,12 @@
 //! The label of the narrated message: its type, its route, its fields and its outcome.
-use super::context::Context;
 use super::entries::{NO_OP, change_label};
 use super::labels::caret_names;
 use super::labels::{self, range};
 use super::message_look::MessageStyle;
-use crate::content::context::run::progress_of;
-use crate::content::context::traffic::MessageState;
-use crate::content::context::traffic::Transit;
+use crate::context::Context;
+use crate::context::run::progress_of;
+use crate::context::traffic::MessageState;
+use crate::context::traffic::Transit;
 use crate::request::inspected::Target;
 use crate::request::look::Layer;
 use causes::evidence::Effect;
@@ -29,7 +29,7 @@ pub(crate) struct MessageLabel {
 }
 
 impl MessageLabel {
-    pub(super) fn new(context: &Context, transits: &[Transit]) -> Option<Self> {
+    pub(crate) fn new(context: &Context, transits: &[Transit]) -> Option<Self> {
         let transit = transits.iter().find(|it| it.is_narrated)?;
         let message = transit.message;
         let copies = broadcast(context, transit, transits);
@@ -232,7 +232,7 @@ fn commit(context: &Context, message: &MessageView) -> String {
 }
 
 /// Returns the effect of a delivered message, unless a question is open.
-pub(super) fn effect(context: &Context, transit: &Transit) -> Option<Effect> {
+pub(crate) fn effect(context: &Context, transit: &Transit) -> Option<Effect> {
     if transit.state != MessageState::Delivered || !context.disclosure.verdicts {
         return None;
     }
@@ -281,7 +281,7 @@ fn disturbance(context: &Context, own: &MessageView) -> Option<String> {
     })
 }
 
-pub(super) fn effect_text(
+pub(crate) fn effect_text(
     locale: Locale,
     depth: Depth,
     message: &MessageView,
@@ -332,7 +332,7 @@ fn is_probe(context: &Context, message: &MessageView) -> bool {
 /// Returns whether a `MsgAppResp` acknowledges nothing and only tells a stale leader about a higher
 /// term. An accepted empty append at index 0 has the same fields, but its response goes to the
 /// leader of the message's term.
-pub(super) fn only_carries_term(nodes: &[NodeView], message: &MessageView) -> bool {
+pub(crate) fn only_carries_term(nodes: &[NodeView], message: &MessageView) -> bool {
     let is_for_leader = nodes.iter().any(|node| {
         (node.id, node.role, node.term) == (message.to, StateType::Leader, message.term)
     });
@@ -340,7 +340,7 @@ pub(super) fn only_carries_term(nodes: &[NodeView], message: &MessageView) -> bo
 }
 
 /// Returns the value of a message's only entry, if it is short enough to quote.
-pub(super) fn only_value(locale: Locale, message: &MessageView) -> Option<String> {
+pub(crate) fn only_value(locale: Locale, message: &MessageView) -> Option<String> {
     let [raw] = &message.text.message().entries[..] else { return None };
     let entry = message.text.entries().pop()?;
     let value = match raw.conf_change() {
@@ -352,7 +352,7 @@ pub(super) fn only_value(locale: Locale, message: &MessageView) -> Option<String
 }
 
 /// Returns the text for a rejection's hint, or `None` if the probe strategy ignores hints.
-pub(super) fn hint_wording(
+pub(crate) fn hint_wording(
     context: &Context,
     strategy: ProbeStrategy,
     EntryId { index, term }: EntryId,

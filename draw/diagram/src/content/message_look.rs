@@ -1,10 +1,10 @@
 //! How a message looks: the shape of its marker, and its colour.
-use super::context::Context;
 use super::labels::message_label;
 use super::palette::Palette;
 use super::style::Hue;
-use crate::content::context::traffic::MessageState;
-use crate::content::context::traffic::Transit;
+use crate::context::Context;
+use crate::context::traffic::MessageState;
+use crate::context::traffic::Transit;
 use cluster::event::LossReason;
 use cluster::view::MessageView;
 use i18n::{Key, keys};
@@ -35,7 +35,7 @@ impl MessageLook {
 }
 
 /// Returns the tooltip of a message.
-pub(super) fn title(context: &Context, transit: &Transit) -> String {
+pub(crate) fn title(context: &Context, transit: &Transit) -> String {
     let label = message_label(context.locale, context.look.depth, transit.message);
     let rejected = transit.message.reject.then_some(keys::PICTURE_FLIGHT_REJECTED);
     match state_key(transit.state).or(rejected) {

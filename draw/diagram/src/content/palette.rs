@@ -1,8 +1,8 @@
 //! The colours of the terms in one picture, in which no two terms share a hue.
-use super::context::Context;
 use super::entries::term_runs;
 use super::style::{HUE_COUNT, Hue, hue};
-use crate::content::context::entry_source::EntrySource;
+use crate::context::Context;
+use crate::context::entry_source::EntrySource;
 use cluster::view::NodeView;
 use raft_core::Term;
 use timeline::lab::Lab;
@@ -30,7 +30,7 @@ impl Palette {
         Palette::of_logs(&lab.node_summaries(), lab, [])
     }
 
-    pub(super) fn of_logs(
+    pub(crate) fn of_logs(
         nodes: &[NodeView],
         entries: &dyn EntrySource,
         removed: impl IntoIterator<Item = Term>,
@@ -53,7 +53,7 @@ impl Palette {
         Palette::of_terms(runs.into_iter().chain(removed).chain(current).collect())
     }
 
-    pub(super) fn of_terms(mut terms: Vec<Term>) -> Self {
+    pub(crate) fn of_terms(mut terms: Vec<Term>) -> Self {
         terms.sort_unstable();
         terms.dedup();
         let mut hues: Vec<(Term, Hue)> = Vec::new();

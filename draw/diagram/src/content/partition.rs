@@ -1,6 +1,6 @@
 //! The order and the shade of the nodes during a partition.
-use super::context::Context;
-use super::context::sides::connected_groups;
+use crate::context::Context;
+use crate::context::sides::connected_groups;
 use raft_core::NodeId;
 
 /// Returns the nodes on each side, as indexes into `context.run.nodes`. A connected network has a
@@ -12,7 +12,7 @@ pub(crate) fn partition_sides(context: &Context) -> Vec<Vec<usize>> {
 
 /// Returns whether a node is shaded, in its lane and in the network. The shade would answer a
 /// question about the quorum.
-pub(super) fn is_shaded(context: &Context, node: NodeId) -> bool {
+pub(crate) fn is_shaded(context: &Context, node: NodeId) -> bool {
     context.disclosure.verdicts && context.run.impairments.without_quorum.contains(&node)
 }
 
@@ -22,7 +22,7 @@ const MAX_ORDERED_SIDES: usize = 9;
 /// Returns the nodes in the order of the lanes and of the ring. If each side is a run of neighbours
 /// around the ring, that is their usual order. Otherwise the sides follow each other, and as many
 /// nodes as possible keep their places.
-pub(super) fn node_order(sides: &[Vec<usize>]) -> Vec<usize> {
+pub(crate) fn node_order(sides: &[Vec<usize>]) -> Vec<usize> {
     let count: usize = sides.iter().map(Vec::len).sum();
     let is_run = |side: &Vec<usize>| {
         let ends = side.iter().filter(|node| !side.contains(&((*node + 1) % count)));

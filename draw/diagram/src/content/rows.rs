@@ -1,13 +1,13 @@
 //! The order of the lanes. It is that of the ring, except in the compact diagram.
-use super::context::Context;
 use super::partition::{node_order, partition_sides};
+use crate::context::Context;
 use cluster::view::NodeView;
 use sorting::SortWithKey;
 
 /// The number of lanes that fill the compact diagram beside the source. More lanes scroll.
 const COMPACT_LANES: usize = 2;
 
-pub(super) struct Row<'a> {
+pub(crate) struct Row<'a> {
     pub node: &'a NodeView,
     /// The number of the node's side of a partition.
     pub side: usize,
@@ -19,7 +19,7 @@ pub(super) struct Row<'a> {
 }
 
 /// Returns the rows from top to bottom.
-pub(super) fn rows<'a>(context: &'a Context) -> Vec<Row<'a>> {
+pub(crate) fn rows<'a>(context: &'a Context) -> Vec<Row<'a>> {
     let groups = partition_sides(context);
     let main_side = (0..groups.len()).rev().max_by_key(|side| groups[*side].len());
     let side_of = |node: usize| groups.iter().position(|it| it.contains(&node)).unwrap_or(0);

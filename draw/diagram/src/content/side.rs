@@ -1,7 +1,7 @@
 //! The side panels: counts, the election timers, or the state machines.
-use super::context::Context;
 use super::counts::{self, CountColumn};
 use super::labels;
+use crate::context::Context;
 use crate::request::inspected::Target;
 use crate::request::look::Layer;
 use crate::request::network::NetworkShare;
@@ -41,7 +41,7 @@ impl Panel {
 }
 
 /// Returns the panels, most important first.
-pub(super) fn panels(context: &Context) -> Vec<Panel> {
+pub(crate) fn panels(context: &Context) -> Vec<Panel> {
     if context.network.share == NetworkShare::MessagesAndCount {
         return Vec::new();
     }

@@ -1,6 +1,6 @@
 //! Chooses the messages that a picture shows.
-use super::context::Context;
-use super::context::traffic::{MAX_MESSAGES, MessageState, Transit, in_flight, lost};
+use crate::context::Context;
+use crate::context::traffic::{MAX_MESSAGES, MessageState, Transit, in_flight, lost};
 use crate::request::look::Layer;
 use causes::evidence::{Delivery, Effect};
 use cluster::event::{Event, NetworkEvent};

@@ -1,10 +1,10 @@
 //! A log's four values: `Storage`, `unstable`, `committed` and `applied`. The Paper view has only
 //! the last two, as `commitIndex` and `lastApplied`.
-use super::context::Context;
-use super::index_set::Span;
 use super::labels;
 use super::labels::index_names;
 use super::meaning::{Meaning, Named};
+use crate::context::Context;
+use crate::demand::index_set::Span;
 use crate::request::inspected::Target;
 use crate::request::look::Layer;
 use causes::why::{Variable, Watch};
@@ -30,7 +30,7 @@ pub(crate) struct Value {
 
 impl Value {
     /// Creates a value of `node` whose causes the Why panel can find.
-    pub(super) fn with_causes(context: &Context, node: NodeId, variable: Variable) -> Self {
+    pub(crate) fn with_causes(context: &Context, node: NodeId, variable: Variable) -> Self {
         let view = context.run.nodes.iter().find(|it| it.id == node);
         let definition =
             Meaning::of(variable, view).text(context.locale, depth_of(context, variable));
@@ -38,7 +38,7 @@ impl Value {
     }
 
     /// Creates a value in the lane of `node` that the Why panel only defines.
-    pub(super) fn without_causes(context: &Context, node: NodeId, meaning: Meaning) -> Self {
+    pub(crate) fn without_causes(context: &Context, node: NodeId, meaning: Meaning) -> Self {
         Value {
             named: context.selection.offers_why.then_some(Named { node, meaning }),
             definition: meaning.text(context.locale, context.look.depth),
@@ -75,7 +75,7 @@ pub(crate) struct Values {
 }
 
 impl Values {
-    pub(super) fn new(context: &Context, node: &NodeView) -> Self {
+    pub(crate) fn new(context: &Context, node: &NodeView) -> Self {
         let log = &node.log;
         let depth = if has_etcd_values(context) { Depth::Etcd } else { Depth::Paper };
         let changes = Changes::new(context, node);
@@ -137,7 +137,7 @@ impl Values {
 
     /// Returns the values for an opened lane. Its row shows what `unstable` contains, so the text
     /// gives the `offset` instead.
-    pub(super) fn with_offset(context: &Context, node: &NodeView) -> Self {
+    pub(crate) fn with_offset(context: &Context, node: &NodeView) -> Self {
         let mut values = Values::new(context, node);
         values.details[1] = vec![format!("unstable, offset {}", node.log.unstable_offset)];
         values
@@ -145,7 +145,7 @@ impl Values {
 
     /// Returns the values for the opened lane of a node that is down. `Storage` and `unstable` are
     /// empty, because they were in memory, and the WAL's row shows what remains.
-    pub(super) fn of_lost_memory(context: &Context, node: NodeId) -> Self {
+    pub(crate) fn of_lost_memory(context: &Context, node: NodeId) -> Self {
         let none = context.text(keys::PICTURE_VALUE_EMPTY);
         let value = |meaning: Meaning| {
             let text = format!("{} {none}", meaning.name(context.look.depth));
@@ -169,7 +169,7 @@ fn unknowingly_committed(context: &Context, node: &NodeView) -> Option<(Index, K
 }
 
 /// Returns whether the lanes show etcd's four values. Otherwise they have the paper's two.
-pub(super) fn has_etcd_values(context: &Context) -> bool {
+pub(crate) fn has_etcd_values(context: &Context) -> bool {
     if !context.details.keeps_paper_values {
         return context.is_etcd_view();
     }

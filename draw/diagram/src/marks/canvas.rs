@@ -1,8 +1,8 @@
 //! A drawing in progress, which knows where there is still room for a text.
+use super::drawing::Drawing;
 use super::mark::{Group, Role, Text};
-use super::vm::Drawing;
-use crate::layout::geometry::Rect;
-use crate::layout::scale::Scale;
+use crate::geometry::Rect;
+use crate::geometry::scale::Scale;
 
 /// The minimum space to the left and to the right of a text.
 const TEXT_MARGIN: i32 = 2;
@@ -10,7 +10,7 @@ const TEXT_MARGIN: i32 = 2;
 const MOVED_TEXT_GAP: i32 = 8;
 
 #[derive(Clone)]
-pub(super) struct Canvas {
+pub(crate) struct Canvas {
     area: Rect,
     groups: Vec<Group>,
     /// The boxes of the marks that a text must not touch.
@@ -22,7 +22,7 @@ pub(super) struct Canvas {
 }
 
 impl Canvas {
-    pub(super) fn new(width: i32, height: i32) -> Self {
+    pub(crate) fn new(width: i32, height: i32) -> Self {
         let area = Rect::new(0, 0, width, height);
         Canvas {
             area,
@@ -33,7 +33,7 @@ impl Canvas {
         }
     }
 
-    pub(super) fn add(&mut self, group: Group) {
+    pub(crate) fn add(&mut self, group: Group) {
         // Skip routes: no text is placed in the gutter, and covering curves with boxes is slow.
         if group.role != Role::Route {
             let boxes = if group.role.is_ground() { &mut self.grounds } else { &mut self.taken };
@@ -42,34 +42,34 @@ impl Canvas {
         self.groups.push(group);
     }
 
-    pub(super) fn has_caption(&self, words: &str) -> bool {
+    pub(crate) fn has_caption(&self, words: &str) -> bool {
         let captions = self.groups.iter().filter(|group| group.role == Role::Caption);
         captions.flat_map(Group::texts).any(|text| &*text.words == words)
     }
 
     /// Keeps texts out of an area.
-    pub(super) fn reserve(&mut self, area: Rect) {
+    pub(crate) fn reserve(&mut self, area: Rect) {
         self.reserved.push(area);
     }
 
     /// Returns whether a mark other than a ground touches an area.
-    pub(super) fn is_taken(&self, area: Rect) -> bool {
+    pub(crate) fn is_taken(&self, area: Rect) -> bool {
         self.taken.iter().any(|taken| taken.overlaps(area))
     }
 
     /// Returns whether any mark touches an area.
-    pub(super) fn has_marks_in(&self, area: Rect) -> bool {
+    pub(crate) fn has_marks_in(&self, area: Rect) -> bool {
         self.is_taken(area) || self.grounds.iter().any(|ground| ground.overlaps(area))
     }
 
     /// Returns whether a shape in an area would cover no text.
-    pub(super) fn has_no_text_in(&self, area: Rect) -> bool {
+    pub(crate) fn has_no_text_in(&self, area: Rect) -> bool {
         let mut texts = self.groups.iter().flat_map(Group::texts);
         self.area.contains(area) && !texts.any(|text| text.area.overlaps(area))
     }
 
     /// Returns whether a small opaque sign in an area would cover nothing but bands.
-    pub(super) fn has_room_for_sign(&self, area: Rect) -> bool {
+    pub(crate) fn has_room_for_sign(&self, area: Rect) -> bool {
         let marks = self.groups.iter().filter(|it| !it.role.is_band()).flat_map(|it| &it.marks);
         let mut boxes =
             marks.flat_map(|mark| mark.shape.boxes()).chain(self.reserved.iter().copied());
@@ -77,7 +77,7 @@ impl Canvas {
     }
 
     /// Returns whether there is room for a text in an area.
-    pub(super) fn is_free(&self, area: Rect) -> bool {
+    pub(crate) fn is_free(&self, area: Rect) -> bool {
         let area = area.grown(TEXT_MARGIN, 0);
         let crosses = |ground: &Rect| ground.overlaps(area) && !ground.contains(area);
         let is_reserved = self.reserved.iter().any(|reserved| reserved.overlaps(area));
@@ -88,12 +88,12 @@ impl Canvas {
     }
 
     /// Returns the first of `texts` for which there is room.
-    pub(super) fn first_free(&self, texts: impl IntoIterator<Item = Text>) -> Option<Text> {
+    pub(crate) fn first_free(&self, texts: impl IntoIterator<Item = Text>) -> Option<Text> {
         texts.into_iter().find(|text| self.is_free(text.area))
     }
 
     /// Moves a text along its line to the nearest free place that is not left of `min_x`.
-    pub(super) fn nearest_free(&self, mut text: Text, min_x: i32) -> Option<Text> {
+    pub(crate) fn nearest_free(&self, mut text: Text, min_x: i32) -> Option<Text> {
         let wanted = text.area;
         let line = Rect { x: 0, width: self.area.width, ..wanted };
         let obstacles = self.taken.iter().chain(&self.grounds).filter(|it| it.overlaps(line));
@@ -109,16 +109,16 @@ impl Canvas {
     }
 
     /// Returns whether a group of this role has no text.
-    pub(super) fn has_wordless(&self, role: Role) -> bool {
+    pub(crate) fn has_wordless(&self, role: Role) -> bool {
         self.groups.iter().any(|group| group.role == role && group.texts().next().is_none())
     }
 
     /// Returns an ID that no group of this role has yet.
-    pub(super) fn next_id(&self, role: Role) -> u64 {
+    pub(crate) fn next_id(&self, role: Role) -> u64 {
         self.groups.iter().filter(|group| group.role == role).count() as u64
     }
 
-    pub(super) fn finish(self, scale: Scale) -> Drawing {
+    pub(crate) fn finish(self, scale: Scale) -> Drawing {
         Drawing { width: self.area.width, height: self.area.height, scale, groups: self.groups }
     }
 }

@@ -1,7 +1,7 @@
 //! The SVG element of a shape, without its colours and its font. The web app and the writer of SVG
 //! files both use it.
 use super::mark::Shape;
-use crate::layout::geometry::Point;
+use crate::geometry::Point;
 use std::fmt::Write as _;
 
 impl Shape {

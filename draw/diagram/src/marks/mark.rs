@@ -2,8 +2,8 @@
 use super::symbol::Symbol;
 use crate::content::meaning::Named;
 use crate::content::style::{Hue, Tone, hue_class};
-use crate::layout::curve::Curve;
-use crate::layout::geometry::{Point, Rect};
+use crate::geometry::curve::Curve;
+use crate::geometry::{Point, Rect};
 use causes::why::Watch;
 use font::Font;
 use raft_core::{Index, NodeId};
@@ -289,17 +289,17 @@ impl Text {
 }
 
 /// The CSS classes of the colours of a text.
-pub(super) mod ink {
-    pub(in crate::marks) const STRONG: &str = "ink-strong";
-    pub(in crate::marks) const SOFT: &str = "ink-soft";
-    pub(in crate::marks) const FAINT: &str = "ink-faint";
-    pub(in crate::marks) const BAD: &str = "ink-bad";
-    pub(in crate::marks) const COMMITTED: &str = "ink-committed";
-    pub(in crate::marks) const APPLIED: &str = "ink-applied";
+pub(crate) mod ink {
+    pub(crate) const STRONG: &str = "ink-strong";
+    pub(crate) const SOFT: &str = "ink-soft";
+    pub(crate) const FAINT: &str = "ink-faint";
+    pub(crate) const BAD: &str = "ink-bad";
+    pub(crate) const COMMITTED: &str = "ink-committed";
+    pub(crate) const APPLIED: &str = "ink-applied";
 }
 
 /// Returns the CSS colour class for a text with this tone.
-pub(super) fn ink_of(tone: Tone) -> &'static str {
+pub(crate) fn ink_of(tone: Tone) -> &'static str {
     match tone {
         Tone::Good => ink::COMMITTED,
         Tone::Bad => ink::BAD,
@@ -309,7 +309,7 @@ pub(super) fn ink_of(tone: Tone) -> &'static str {
 
 impl Shape {
     /// The greatest height of the boxes that cover a slope.
-    pub(super) const SLOPE_PIECE: i32 = 3;
+    pub(crate) const SLOPE_PIECE: i32 = 3;
 
     /// Returns rectangles that together cover the shape.
     pub fn boxes(&self) -> Vec<Rect> {
@@ -347,7 +347,7 @@ impl Shape {
 }
 
 impl Group {
-    pub(super) fn new(role: Role, id: u64) -> Self {
+    pub(crate) fn new(role: Role, id: u64) -> Self {
         Group {
             role,
             id,
@@ -375,65 +375,65 @@ impl Group {
         })
     }
 
-    pub(super) fn variant(self, variant: &'static str) -> Self {
+    pub(crate) fn variant(self, variant: &'static str) -> Self {
         Group { variant, ..self }
     }
 
-    pub(super) fn row(self, row: usize) -> Self {
+    pub(crate) fn row(self, row: usize) -> Self {
         Group { row, ..self }
     }
 
-    pub(super) fn hue(self, hue: Hue) -> Self {
+    pub(crate) fn hue(self, hue: Hue) -> Self {
         Group { hue: Some(hue), ..self }
     }
 
-    pub(super) fn title(self, title: &str) -> Self {
+    pub(crate) fn title(self, title: &str) -> Self {
         Group { title: title.to_owned(), ..self }
     }
 
-    pub(super) fn target(self, target: Option<Target>) -> Self {
+    pub(crate) fn target(self, target: Option<Target>) -> Self {
         Group { target, ..self }
     }
 
-    pub(super) fn watching(self, watch: Option<Watch>) -> Self {
+    pub(crate) fn watching(self, watch: Option<Watch>) -> Self {
         self.target(watch.map(Target::Why))
     }
 
-    pub(super) fn with(mut self, class: &'static str, shape: Shape) -> Self {
+    pub(crate) fn with(mut self, class: &'static str, shape: Shape) -> Self {
         self.marks.push(Mark { class, shape });
         self
     }
 
-    pub(super) fn rect(self, class: &'static str, area: Rect, radius: i32) -> Self {
+    pub(crate) fn rect(self, class: &'static str, area: Rect, radius: i32) -> Self {
         self.with(class, Shape::Rect { area, radius, is_hatched: false })
     }
 
-    pub(super) fn circle(self, class: &'static str, centre: Point, radius: i32) -> Self {
+    pub(crate) fn circle(self, class: &'static str, centre: Point, radius: i32) -> Self {
         self.with(class, Shape::Circle { centre, radius })
     }
 
-    pub(super) fn line(self, class: &'static str, points: Vec<Point>) -> Self {
+    pub(crate) fn line(self, class: &'static str, points: Vec<Point>) -> Self {
         self.with(class, Shape::Line(points))
     }
 
-    pub(super) fn symbol(self, class: &'static str, symbol: Symbol, at: Point) -> Self {
+    pub(crate) fn symbol(self, class: &'static str, symbol: Symbol, at: Point) -> Self {
         self.with(class, Shape::Symbol { symbol, at, degrees: 0 })
     }
 
     /// Adds an arrowhead whose tip is about at `tip`.
-    pub(super) fn arrowhead(self, class: &'static str, tip: Point, degrees: i32) -> Self {
+    pub(crate) fn arrowhead(self, class: &'static str, tip: Point, degrees: i32) -> Self {
         let (sin, cos) = f64::from(degrees).to_radians().sin_cos();
         let back = |part: f64| (part * f64::from(Symbol::ARROWHEAD_REACH)).round() as i32;
         let at = Point::new(tip.x - back(cos), tip.y - back(sin));
         self.with(class, Shape::Symbol { symbol: Symbol::Arrowhead, at, degrees })
     }
 
-    pub(super) fn text(self, class: &'static str, text: Text) -> Self {
+    pub(crate) fn text(self, class: &'static str, text: Text) -> Self {
         self.with(class, Shape::Text(text))
     }
 
     /// Adds a text that is highlighted in bright yellow.
-    pub(super) fn lit_text(self, text: Text) -> Self {
+    pub(crate) fn lit_text(self, text: Text) -> Self {
         self.rect("lit", text.area.grown(2, 0), 3).text("ink-strong is-lit", text)
     }
 }

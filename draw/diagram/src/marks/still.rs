@@ -1,11 +1,11 @@
 //! A diagram as one picture that neither moves nor takes input, for figures, exports and posters.
 use super::mark::{Group, Role, Shape};
-use super::network::{NetworkVm, TrafficVm};
 use super::symbol::Symbol;
-use super::traffic::MessageVm;
-use super::vm::{DiagramVm, Ground, LaneVm, RingVm};
 use crate::content::message_look::MarkerKind;
-use crate::layout::scale::Scale;
+use crate::geometry::scale::Scale;
+use crate::logs::marks::traffic::MessageVm;
+use crate::logs::vm::{DiagramVm, Ground, LaneVm, RingVm};
+use crate::network::marks::{NetworkVm, TrafficVm};
 
 /// The classes of the marks that only invite a click or receive it.
 const CONTROLS: [&str; 5] = ["thin__sign", "hit-area", "link-target", "term-target", "node-ground"];

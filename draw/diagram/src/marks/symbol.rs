@@ -1,6 +1,6 @@
 //! The small shapes that have a fixed size. Each is drawn around its centre.
 use crate::content::message_look::MarkerKind;
-use crate::layout::geometry::{Point, Rect};
+use crate::geometry::{Point, Rect};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Symbol {

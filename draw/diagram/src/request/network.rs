@@ -1,5 +1,5 @@
 //! Whether the network is drawn, and what the user is doing with it.
-use crate::layout::geometry::PaneSize;
+use crate::geometry::PaneSize;
 use raft_core::NodeId;
 
 /// How much of the logs' work the drawing of the network takes over.

@@ -1,5 +1,5 @@
 //! How a picture of lanes uses its pane, and which room it shares with other pictures.
-use crate::content::demand::Demand;
+use crate::demand::Demand;
 use raft_core::{Index, NodeId};
 use std::rc::Rc;
 

@@ -1,5 +1,5 @@
 //! What the user has selected or points at, and what a click can do.
-use crate::request::inspected::Inspected;
+use super::inspected::Inspected;
 use raft_core::{Index, NodeId};
 use std::ops::RangeInclusive;
 

@@ -3,7 +3,7 @@ mod case;
 mod oracle;
 
 use super::*;
-use crate::probes::{Probes, ProbesContext};
+use crate::backoff::content::{Probes, ProbesContext};
 use crate::request::backoff::{Follower, NoBackoff};
 use case::{Case, Round, Truth, compared, observe};
 use i18n::keys;
@@ -22,7 +22,7 @@ fn context(shown: Result<Probes, NoBackoff>, locale: Locale) -> ProbesContext {
 
 /// Draws the diagram, and panics if one of its texts overlaps anything.
 fn draw_checked(context: &ProbesContext, size: PaneSize) -> DiagramVm {
-    let vm = crate::marks::probes::draw(context, size);
+    let vm = crate::backoff::marks::draw(context, size);
     let faults = overlaps::faults(&vm);
     assert!(faults.is_empty(), "{size:?}: {faults:#?}");
     vm

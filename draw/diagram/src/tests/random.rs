@@ -1,7 +1,7 @@
 //! Draws random free play. No text may overlap anything, and the diagram must agree with the
 //! events.
 use super::*;
-use crate::content::context::traffic::MessageState;
+use crate::context::traffic::MessageState;
 use crate::request::look::Diagram;
 use causes::evidence::{Evidence, Query};
 use cluster::input::{MessageId, MessageInput, ReadMode, Request as ClientRequest};

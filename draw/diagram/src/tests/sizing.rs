@@ -145,7 +145,7 @@ fn figure_7_has_all_its_entries_in_the_app_and_in_an_embed() {
 fn drawing_long_logs_reads_few_entries_and_does_not_abbreviate_indexes() {
     let logs = long_logs();
     let request = Request { evidence: Default::default(), ..of_run(&logs.run) };
-    let vm = crate::lanes(&long_logs_context(&request, &logs), APP);
+    let vm = crate::logs::draw(&long_logs_context(&request, &logs), APP);
     assert_eq!(overlaps::faults(&vm), [""; 0]);
     assert_eq!(vm.lane(1).all(Role::Cell).last().map(|it| it.id), Some(100_000));
     assert!(vm.lane(1).words(Role::Value).contains("Storage 1–100000"));

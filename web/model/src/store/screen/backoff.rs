@@ -7,7 +7,7 @@ pub(crate) use words::{Teller, direct_repair_text};
 use super::Screen;
 use crate::store::run::playback::Playback;
 use crate::store::study::lesson::Lesson;
-use diagram::probes::Probes;
+use diagram::backoff::Probes;
 use diagram::request::backoff::ShownBackoff;
 use diagram::request::look::Diagram;
 use what_if::strategies::BackoffComparison;

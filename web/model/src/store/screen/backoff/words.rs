@@ -1,7 +1,7 @@
 //! The sentences about one probe of the Backoff diagram.
 
 use crate::i18n::{Key, Locale, args, keys};
-use diagram::probes::{Probes, StrategyKeys};
+use diagram::backoff::{Probes, StrategyKeys};
 use narration::rich_text::{self, OptionalParts, RichText, Segment, ValueKind};
 use what_if::strategies::{Course, DirectRepair, Strategy};
 
