@@ -191,6 +191,24 @@ fn another_crate_names_each_public_function_and_constant() {
     assert!(unused.is_empty(), "make these pub(crate): {unused:#?}");
 }
 
+/// The constants of a catalogue are public, so the compiler reports none as unused.
+#[test]
+fn the_code_names_each_text_of_a_catalogue() {
+    let sources = sources();
+    let words =
+        sources.iter().flat_map(|it| it.text.split(|c: char| !c.is_alphanumeric() && c != '_'));
+    let words = BTreeSet::from_iter(words);
+    for page in ["logs", "puzzle"] {
+        let path = root().join(format!("text/catalogues/locales/{page}.en.json"));
+        let json = fs::read_to_string(path).expect("the catalogue is readable");
+        let texts: BTreeMap<String, String> = serde_json::from_str(&json).expect("valid JSON");
+        for key in texts.keys() {
+            let (_, name) = key.rsplit_once('.').expect("a key has a group");
+            assert!(words.contains(&*name.to_uppercase()), "no code uses {key} of {page}");
+        }
+    }
+}
+
 #[test]
 fn comments_fit_the_line_width() {
     let mut too_wide = Vec::new();

@@ -18,12 +18,11 @@ pub struct Value<'a> {
     pub is_singular: bool,
 }
 
-/// Returns `template` with the values that `value_of` finds by name. A missing value outside an
-/// optional part panics in debug builds, and inserts nothing otherwise.
+/// Returns `template` with the values that `value_of` finds by name. Outside an optional part, a
+/// placeholder without a value stays in the text. A template with an open bracket stays as it is.
 pub fn fill<'a>(template: &str, value_of: &dyn Fn(&str) -> Option<Value<'a>>) -> String {
-    let filled = Reader { rest: template, value_of }.part(None).unwrap_or_default();
-    debug_assert!(filled.is_complete, "a value is missing, or a bracket, in {template:?}");
-    filled.text
+    let filled = Reader { rest: template, value_of }.part(None);
+    filled.map_or_else(|| template.to_owned(), |it| it.text)
 }
 
 /// Returns the names whose values a template inserts, or `None` if it leaves a bracket open. A name
@@ -37,14 +36,14 @@ pub fn placeholders(template: &str) -> Option<BTreeSet<&str>> {
     Some(names.collect())
 }
 
-/// Returns whether a character is Chinese, including Chinese punctuation.
+/// Returns whether a character is Chinese, including Chinese punctuation. It is also true for the
+/// scripts and symbols that follow Chinese in Unicode, such as emoji.
 pub fn is_chinese(character: char) -> bool {
     // The CJK blocks start here. Earlier characters include English punctuation, such as ’.
     character >= '\u{2e80}'
 }
 
 /// A filled part of a template.
-#[derive(Default)]
 struct Filled {
     text: String,
     /// Whether it has every value that it needs.
@@ -84,7 +83,10 @@ impl<'r> Reader<'r, '_> {
         let value = (self.value_of)(name);
         filled.is_complete &= value.is_some();
         if separator? == '}' {
-            filled.push(value.map_or("", |it| it.text));
+            match value {
+                Some(value) => filled.push(value.text),
+                None => filled.text.extend(["%{", name, "}"]),
+            }
         } else {
             let (one, other) = (self.part(Some('|'))?, self.part(Some('}'))?);
             let form = if value.is_some_and(|it| it.is_singular) { one } else { other };

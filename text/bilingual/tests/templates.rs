@@ -55,9 +55,8 @@ fn omits_an_optional_part_with_a_missing_argument() {
 }
 
 #[test]
-#[should_panic = "a value is missing"]
-fn a_required_placeholder_needs_its_value() {
-    english("a %{b} c", &Args::new());
+fn a_required_placeholder_without_a_value_stays_visible() {
+    assert_eq!(english("a %{b} c", &Args::new()), "a %{b} c");
 }
 
 #[test]

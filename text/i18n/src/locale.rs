@@ -171,11 +171,12 @@ impl Locale {
     }
 
     /// Fills a [`template`] with `args`. A value is singular if it is 1 or a single node, such as
-    /// `n3`.
+    /// `n3`. The app's texts have no optional parts, so a missing value panics in debug builds.
     pub(crate) fn fill_text(self, text: &str, args: &[(&str, String)]) -> String {
         template::fill(text, &|name| {
-            let (_, text) = args.iter().find(|(key, _)| *key == name)?;
-            Some(Value { text, is_singular: is_singular(text) })
+            let value = args.iter().find(|(key, _)| *key == name);
+            debug_assert!(value.is_some(), "no value for {name} in {text:?}");
+            value.map(|(_, text)| Value { text, is_singular: is_singular(text) })
         })
     }
 }
