@@ -82,7 +82,7 @@ fn every_command_has_a_man_page() {
         let page = dir.read(&format!("raftglass-{name}.1"));
         assert_like(&page, "….SH OPTIONS…language….SH EXAMPLES….SH \"EXIT STATUS\"…");
     }
-    assert_eq!(dir.exact_stdout("man fuzz"), dir.read("raftglass-swarm.1"));
+    assert_eq!(dir.exact_stdout("man swarm"), dir.read("raftglass-swarm.1"));
     assert_like(&dir.exits(2, "man x").err, "expected one of …, found `x`\n");
 }
 

@@ -17,11 +17,11 @@ fn every_function_alias_parses_as_its_standard_name() {
 }
 
 #[test]
-fn up_restores_a_link_and_is_written_as_whole() {
-    let timeline = run_without_clock("cut 1->2\ncut 2->3\nlink 1->2 up");
+fn whole_restores_a_link_and_is_written_as_up() {
+    let timeline = run_without_clock("cut 1->2\ncut 2->3\nlink 1->2 whole");
     assert_eq!(timeline.lab().cuts(), [(2, 3)]);
-    assert!(write(&timeline).ends_with("\nlink 1->2 whole\n"));
-    assert!(first_error("cluster\nclock up").contains("expected on or off, found `up`"));
+    assert!(write(&timeline).ends_with("\nlink 1->2 up\n"));
+    assert!(first_error("cluster\nclock whole").contains("expected on or off, found `whole`"));
 }
 
 #[test]
