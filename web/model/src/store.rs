@@ -317,8 +317,11 @@ impl Store {
             self.lessons().follow_answer();
         }
         let (locale, lesson) = (self.locale(), self.study.lesson.as_mut());
-        let translation = lesson.and_then(|lesson| lesson.request_translation(locale));
-        self.effects.extend(translation);
+        if let Some(location) = lesson.and_then(|lesson| lesson.request_translation(locale)) {
+            let (id, tag) = (location.id, locale.tag());
+            let file = format!("{}/{id}/{tag}.txt", location.directory);
+            self.effects.push(Effect::FetchTranslation { id, file, tag });
+        }
     }
 
     /// Records new work on the lesson in the progress, and clears outdated redo history. Every

@@ -2,7 +2,7 @@
 
 use crate::action::Export;
 use crate::store::base::catalogue::LessonLocation;
-use crate::store::lectures::saved::LectureWrite;
+use crate::store::lectures::saved::{LectureWrite, SaveRequests};
 use crate::store::storage::backup::Documents;
 use crate::store::storage::saved_run::RunToSave;
 use crate::store::study::lesson::LessonFiles;
@@ -39,4 +39,10 @@ pub enum Effect {
     FocusProposal,
     /// Downloads, copies or opens an export.
     Export(Export),
+}
+
+impl SaveRequests for Vec<Effect> {
+    fn request(&mut self, writes: Vec<LectureWrite>) {
+        self.push(Effect::SaveLectures(writes));
+    }
 }

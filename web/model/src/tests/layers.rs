@@ -3,8 +3,8 @@ use crate::test_support::{impl_type, sources};
 use std::path::{Path, PathBuf};
 
 /// The parts of the store. Each uses only those before it, and there is no exception.
-const PARTS: [&str; 8] =
-    ["base", "run", "inspector", "study", "lectures", "screen", "storage", "reducer"];
+const PARTS: [&str; 9] =
+    ["base", "run", "inspector", "study", "lectures", "screen", "storage", "effect", "reducer"];
 
 fn src() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("src")
@@ -13,13 +13,14 @@ fn src() -> PathBuf {
 /// Returns the path below `store/` and the code of each file of a part, without tests and comments.
 fn files(part: &str) -> Vec<(PathBuf, String)> {
     let store = src().join("store");
-    let roots = [store.join(part).with_extension("rs"), store.join(part)];
+    let folder = Some(store.join(part)).filter(|it| it.is_dir());
+    let roots = [Some(store.join(part).with_extension("rs")), folder];
     let code = |(path, text): (PathBuf, String)| {
         let lines = text.lines().take_while(|line| *line != "mod tests {");
         let code = Vec::from_iter(lines.filter(|line| !line.trim_start().starts_with("//")));
         (path.strip_prefix(&store).expect("the file is in the store").to_owned(), code.join("\n"))
     };
-    roots.iter().flat_map(|root| sources(root)).map(code).collect()
+    roots.iter().flatten().flat_map(|root| sources(root)).map(code).collect()
 }
 
 /// Returns the forbidden paths, such as `store::study`, that occur in `code`. The file belongs to
@@ -91,7 +92,7 @@ fn the_table_of_modes_knows_nothing_of_the_store() {
 
 #[test]
 fn the_store_uses_neither_assets_nor_keyboard_nor_view_models() {
-    for below in ["action.rs", "effect.rs", "store.rs", "store"] {
+    for below in ["action.rs", "store.rs", "store"] {
         for (path, code) in sources(&src().join(below)) {
             for above in ["crate::assets", "crate::keyboard", "crate::view_model"] {
                 assert!(!code.contains(above), "{}: {above}", path.display());

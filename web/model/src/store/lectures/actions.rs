@@ -1,11 +1,11 @@
 //! Handles the actions on lectures, and returns the slide that the store must show next.
 use super::Lectures;
 use super::editor::{Editor, Outcome, Place};
+use super::saved::SaveRequests;
 use crate::action::{EditedText, Lecture, Panel};
 use crate::i18n::{Key, Locale, keys};
 use crate::mode::{Offers, SlideListPlace};
 use crate::store::base::notice::{Args, Notices, Offer};
-use crate::store::effect::Effect;
 use crate::store::run::RunState;
 use crate::store::run::undo::ChangeCounter;
 use crate::store::study::StudyState;
@@ -20,7 +20,7 @@ pub(in crate::store) struct LectureActions<'a> {
     pub notices: &'a mut Notices,
     pub run: &'a mut RunState,
     pub changes: &'a mut ChangeCounter,
-    pub effects: &'a mut Vec<Effect>,
+    pub saves: &'a mut dyn SaveRequests,
     pub locale: Locale,
     /// Whether a lesson or script is being fetched, which would replace the slide on screen.
     pub is_fetching: bool,
@@ -192,7 +192,7 @@ impl LectureActions<'_> {
             changes: self.changes,
             run: self.run,
             notices: self.notices,
-            effects: self.effects,
+            saves: self.saves,
             locale: self.locale,
             outcome: Outcome::default(),
         };

@@ -1,5 +1,6 @@
 //! Changes the saved lectures, and keeps the open lecture in sync with them.
 use super::edit::Draft;
+use super::saved::SaveRequests;
 use super::saved::{LectureId, SavedLecture};
 use super::show::pinned_script;
 use super::undo::Change;
@@ -7,7 +8,6 @@ use super::{Lectures, OpenLecture, saved_name};
 use crate::action::{Direction, EditedText, Lecture, Run, SlideEdit};
 use crate::i18n::{Key, Locale, args, keys};
 use crate::store::base::notice::{Args, Notices, Offer};
-use crate::store::effect::Effect;
 use crate::store::run::RunState;
 use crate::store::run::undo::ChangeCounter;
 use crate::store::study::OwnSlide;
@@ -27,7 +27,7 @@ pub(super) struct Editor<'a> {
     pub changes: &'a mut ChangeCounter,
     pub run: &'a mut RunState,
     pub notices: &'a mut Notices,
-    pub effects: &'a mut Vec<Effect>,
+    pub saves: &'a mut dyn SaveRequests,
     pub locale: Locale,
     /// The index of the slide that was on screen before the change.
     pub current: Option<usize>,
@@ -245,7 +245,7 @@ impl Editor<'_> {
     pub(super) fn save(&mut self) {
         // An earlier notice's Undo button would now undo this change, not the change that it names.
         self.notices.remove_offers();
-        self.effects.push(Effect::SaveLectures(self.lectures.collection.unsaved.clone()));
+        self.saves.request(self.lectures.collection.unsaved.clone());
         self.follow_saved();
         self.lectures.identify_open();
     }

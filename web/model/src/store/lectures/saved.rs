@@ -87,3 +87,8 @@ pub(crate) fn local_link(link: &LectureLink) -> LectureLink {
 pub(crate) fn referenced_version(link: &LectureLink) -> Option<&str> {
     link.fragment.strip_prefix(REFERENCE_PREFIX)
 }
+
+/// Passes changed lectures on to the browser.
+pub(in crate::store) trait SaveRequests {
+    fn request(&mut self, writes: Vec<LectureWrite>);
+}

@@ -91,7 +91,7 @@ impl Store {
             notices: &mut self.view.notices,
             run: &mut self.run,
             changes: &mut self.history.changes,
-            effects: &mut self.effects,
+            saves: &mut self.effects,
             locale: self.view.prefs.locale,
             is_fetching: self.pending.is_some(),
         }

@@ -131,7 +131,7 @@ fn an_added_slide_restores_the_diagram_and_adding_leaves_the_diagram_unchanged()
             it.subject.nodes,
             it.narrated.nodes,
             it.selection.preferred_leader,
-            it.details,
+            it.details.has_full_legend,
         )
     };
     for url in ["nodes=3", "lesson=01", "path=01:start"] {

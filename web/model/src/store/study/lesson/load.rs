@@ -5,7 +5,6 @@ use crate::store::base::catalogue;
 use crate::store::base::catalogue::LessonLocation;
 use crate::store::base::notice::NoticeText;
 use crate::store::base::options::Start;
-use crate::store::effect::Effect;
 use crate::store::run::setup::{Setup, Source};
 use crate::store::run::task::{Challenge, Task};
 use crate::store::study::StudyState;
@@ -142,21 +141,19 @@ impl Lesson {
         Ok((lesson, setup, timeline))
     }
 
-    /// Returns the effect that fetches the text in `locale`. Returns `None` if that text is already
-    /// loaded, already requested or unavailable, or if the lesson is not built in.
-    pub(in crate::store) fn request_translation(&mut self, locale: Locale) -> Option<Effect> {
+    /// Returns the lesson whose text in `locale` must be fetched. Returns `None` if that text is
+    /// already loaded, already requested or unavailable, or if the lesson is not built in.
+    pub(in crate::store) fn request_translation(
+        &mut self,
+        locale: Locale,
+    ) -> Option<LessonLocation> {
         let tag = locale.tag();
         if self.custom_files.is_some() || self.texts.contains_key(tag) {
             self.requested_tag = None;
             return None;
         }
         let is_requested = self.requested_tag.replace(tag) == Some(tag);
-        let LessonLocation { id, directory, languages, .. } = catalogue::locate(&self.id)?;
-        (!is_requested && languages.contains(&tag)).then(|| Effect::FetchTranslation {
-            id,
-            file: format!("{directory}/{id}/{tag}.txt"),
-            tag,
-        })
+        catalogue::locate(&self.id).filter(|it| !is_requested && it.languages.contains(&tag))
     }
 }
 
