@@ -27,7 +27,7 @@ pub use quorum::{Half, VoterCount, majority, quorum_size, voters};
 use cluster::Cluster;
 use cluster::event::Violation;
 use cluster::view::{NodeView, RequestView};
-use raft_core::NodeId;
+use raft_core::{NodeId, Term};
 use timeline::lab::Lab;
 
 /// The nodes and links of a cluster at one step.
@@ -64,14 +64,15 @@ impl<'a> Status<'a> {
     /// Returns the running leader with the highest term, unless a later term has had a leader. That
     /// one can have crashed, and its entries still count.
     pub fn latest_leader(&self) -> Option<&NodeView> {
-        let leader = leader(&self.nodes)?;
-        let Some(cluster) = self.lab.cluster() else {
-            return Some(leader);
-        };
-        let highest_term = self.nodes.iter().map(|node| node.term).max()?;
-        let ledger = cluster.checker().ledger();
-        let is_stale = (leader.term + 1..=highest_term).any(|it| ledger.leader_of(it).is_some());
-        (!is_stale).then_some(leader)
+        leader(&self.nodes).filter(|leader| !self.has_had_leader_after(leader.term))
+    }
+
+    /// Returns whether a term after `term` has had a leader. Only a simulated cluster knows that.
+    pub fn has_had_leader_after(&self, term: Term) -> bool {
+        let highest_term = self.nodes.iter().map(|node| node.term).max().unwrap_or(0);
+        self.lab.cluster().is_some_and(|cluster| {
+            (term + 1..=highest_term).any(|it| cluster.checker().ledger().leader_of(it).is_some())
+        })
     }
 }
 

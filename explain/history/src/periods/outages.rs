@@ -47,7 +47,9 @@ impl Outages {
                 let start_ms = before.filter(|(it, _)| **it == blockage).map_or(now_ms, |it| it.1);
                 Some(Cause::Blocked(blockage, start_ms))
             }
-            None => status.latest_leader().is_none().then(|| Cause::NoLeader(departure(step))),
+            None => {
+                status.latest_leader().is_none().then(|| Cause::NoLeader(departure(step, &status)))
+            }
         };
         true
     }
@@ -64,15 +66,17 @@ impl Outages {
     }
 }
 
-/// Finds in the journal how the node that was elected last has stopped being the leader.
-fn departure(step: &Step) -> Option<Departure> {
+/// Finds in the journal how the leader of the highest term has stopped being the leader. A node
+/// that resumes can be elected later, with the waiting votes of an earlier term.
+fn departure(step: &Step, status: &Status) -> Option<Departure> {
     let mut later: Vec<Departure> = Vec::new();
     for note in step.journal.until(Topic::Leadership, step.position) {
         let Fact::RoleEnded { node, end } = note.fact else { continue };
-        if matches!(end, RoleEnd::Elected { .. }) {
-            return later.into_iter().find(|it| it.leader == node);
+        match end {
+            RoleEnd::Elected { term } if status.has_had_leader_after(term) => {}
+            RoleEnd::Elected { .. } => return later.into_iter().rfind(|it| it.leader == node),
+            _ => later.push(Departure { position: note.position, leader: node, end }),
         }
-        later.push(Departure { position: note.position, leader: node, end });
     }
     None
 }
