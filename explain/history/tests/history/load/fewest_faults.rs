@@ -117,8 +117,15 @@ impl Harm {
 }
 
 impl Start {
-    /// Returns the start of a replay of the period that `run` is in.
-    fn resembling(&self, run: &Timeline, cause: &str, named: &[Fault], client: NodeId) -> Self {
+    /// Returns the starts of the replays of the period that `run` is in. That no node can reach a
+    /// quorum must hold with every member as the leader.
+    fn resembling(
+        &self,
+        run: &Timeline,
+        cause: &str,
+        named: &[Fault],
+        client: NodeId,
+    ) -> Vec<Self> {
         let leader =
             match cause.split_once("The leader n").or(cause.split_once("no leader, because n")) {
                 Some((_, rest)) => numbers(rest)[0],
@@ -132,15 +139,19 @@ impl Start {
         let is_removed =
             |id: &NodeId| !voters.contains(id) && !named.contains(&Fault::Removal(*id));
         let removed = Vec::from_iter(nodes.iter().map(|it| it.id).filter(is_removed));
-        let [leader, client] = match Harm::of(cause) {
-            Harm::Lasting if removed.contains(&leader) => [voters[0]; 2],
-            Harm::Lasting | Harm::StuckLeader => [leader; 2],
-            _ => [leader, client],
+        let start = |leader: NodeId, client: NodeId| {
+            // The removal of the leader would be a fault by itself.
+            let removed = removed.iter().copied().filter(|id| *id != leader).collect();
+            Start { settings: self.settings.clone(), leader, client, removed }
         };
-        // A leader that still sends heartbeats would keep the others from using their quorum.
-        let needs_guards = Harm::of(cause) == Harm::Lasting && !self.settings.contains(GUARDS);
-        let settings = format!("{} {}", self.settings, if needs_guards { GUARDS } else { "" });
-        Start { settings, leader, client, removed }
+        match Harm::of(cause) {
+            Harm::Lasting => {
+                let members = nodes.iter().map(|it| it.id).filter(|id| !removed.contains(id));
+                members.map(|id| start(id, id)).collect()
+            }
+            Harm::StuckLeader => vec![start(leader, leader)],
+            _ => vec![start(leader, client)],
+        }
     }
 
     fn script(&self, commands: &str) -> String {
@@ -251,12 +262,19 @@ fn check(seed: u64) -> usize {
             named.truncate(1);
         }
         assert!(!named.is_empty(), "{cause:?} names no fault in\n{script}");
-        let replay = start.resembling(&run, cause, &named, write.node);
-        let context = format!("{cause:?} names {named:?} in\n{script}\n{replay:?}");
-        assert!(replay.suffers(harm, &named), "too few: {context}");
+        let replays = start.resembling(&run, cause, &named, write.node);
+        let context = format!("{cause:?} names {named:?} in\n{script}\n{replays:?}");
+        // A node whose disk is stalled can stay the leader, but cannot become it.
+        let cannot_lead = |node, faults: &[Fault]| {
+            harm == Harm::Lasting && node != leader_at(&run) && faults.contains(&Fault::Stall(node))
+        };
+        let are_enough = |faults: &[Fault]| {
+            replays.iter().all(|it| cannot_lead(it.leader, faults) || it.suffers(harm, faults))
+        };
+        assert!(are_enough(&named), "too few: {context}");
         for at in 0..named.len() {
             let fewer = [&named[..at], &named[at + 1..]].concat();
-            assert!(!replay.suffers(harm, &fewer), "{fewer:?} are enough: {context}");
+            assert!(!are_enough(&fewer), "{fewer:?} are enough: {context}");
         }
     }
     periods.len()
@@ -264,7 +282,7 @@ fn check(seed: u64) -> usize {
 
 #[test]
 fn the_faults_that_a_period_names_reproduce_it_and_no_fewer_do() {
-    let counts = sweep::map(sweep::seeds(200).chain([289, 368]), check);
+    let counts = sweep::map(sweep::seeds(200).chain([289, 329, 368, 979]), check);
     let periods: usize = counts.iter().sum();
     println!("{periods} periods in {} runs", counts.len());
     assert!(2 * periods > counts.len(), "only {periods} periods");

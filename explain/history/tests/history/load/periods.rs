@@ -42,11 +42,14 @@ const HARMS: [Harm; 19] = [
     harm('A', "crash L", "no leader, because nL crashed"),
     harm('A', "pause L", "The leader nL cannot commit, because nL is paused."),
     harm('A', "stall-disk L on", "because the disk of nL is stalled."),
-    harm(
-        'L',
-        "isolate C; run 3s; link C->L whole; link L->C whole",
-        "no leader, because nL stepped down",
-    ),
+    Harm {
+        rules_out: "fsync",
+        ..harm(
+            'L',
+            "isolate C; run 3s; link C->L whole; link L->C whole",
+            "no leader, because nL stepped down",
+        )
+    },
     Harm {
         rules_out: "crash pause stall",
         ..harm('L', "cut A->L; cut B->L; cut C->L", "→nL are blocked.")

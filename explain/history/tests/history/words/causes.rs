@@ -5,7 +5,7 @@ use super::copies::happened;
 use super::pattern::{self, Rules, Said};
 use super::record::{Step, is_majority};
 use cluster::event::Event::Network;
-use cluster::event::NetworkEvent;
+use cluster::event::{Event, NetworkEvent, NodeEvent};
 use cluster::view::NodeView;
 use raft_core::MessageType::{MsgProp, MsgVote, MsgVoteResp};
 use raft_core::StateType::{Candidate, Leader};
@@ -258,8 +258,9 @@ impl<'a> Said<'a> {
     fn has_no_leader_since(&self, is_up: bool) -> bool {
         let (id, left) = (self.node(0), self.numbers[0] as usize);
         let [before, after] = [left - 1, left].map(|at| &self.run.steps[at]);
-        // A node that resumes can be elected and step down in one step.
-        let has_led = before.leads(id) || before.node(id).paused;
+        // A node can be elected and leave in one step.
+        let is_election = |it: &Event| matches!(it, Event::Node(NodeEvent::RoleChanged { node, to: Leader, .. }) if *node == id);
+        let has_led = before.leads(id) || after.events.iter().any(is_election);
         let is_leaderless = |at: usize| self.run.newest_leader(at).is_none();
         has_led
             && !after.leads(id)

@@ -1,6 +1,6 @@
 //! The swarm's runs, which have every setting and fault. Only the names of their writes differ.
 
-use super::record::change_name;
+use super::record::{change_name, name_of};
 use cluster::input::{Input, NetworkInput, NodeInput, Request};
 use std::collections::BTreeSet;
 use swarm::{RUN_LENGTH, RandomRun, Recipe};
@@ -49,6 +49,8 @@ fn adjusted(mut random: RandomRun, adjust: impl Fn(u64, Input) -> Input) -> Time
             .changes
             .extend(voters.map(|id| format!("the membership change “make n{id} a voter”")));
     }
+    let initial_entries = random.config().disks.iter().flat_map(|disk| &disk.entries);
+    names.changes.extend(initial_entries.map(name_of));
     for step in 0..RUN_LENGTH as u64 {
         random.step_adjusted(|input| names.make_unique(adjust(step, input)));
     }
