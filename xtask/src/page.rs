@@ -48,7 +48,7 @@ const ELEMENT: &str = "import './app/content-height.js';\nimport './app/load.js'
 
 /// The style sheets of the app in the order of the cascade, each with whether another page loads it
 /// too. The app loads them as the one file `app.css`, which compresses better.
-const STYLE_SHEETS: [(&str, bool); 19] = [
+const STYLE_SHEETS: [(&str, bool); 18] = [
     ("tokens.css", true),
     ("base.css", true),
     ("components.css", true),
@@ -60,7 +60,6 @@ const STYLE_SHEETS: [(&str, bool); 19] = [
     ("card-pane.css", false),
     ("why.css", false),
     ("pictures.css", true),
-    ("probes.css", false),
     ("lessons.css", false),
     ("network.css", false),
     ("chart.css", false),

@@ -1,5 +1,5 @@
-//! Draws the diagrams. [`draw`] turns a [`Request`] into [`Marks`], which the web app renders and the
-//! crate `svg` writes as a file.
+//! Draws the diagrams. [`draw`] turns a [`Request`] into [`Marks`], which the web app renders and
+//! the crate `svg` writes as a file.
 //!
 //! Each diagram has a module: `logs`, `storage`, `backoff` and `network`. They read the request
 //! through a [`context::Context`], and share the words in `content` and the shapes in `marks`.
@@ -19,6 +19,7 @@ mod geometry;
 mod logs;
 mod marks;
 mod network;
+pub mod paint;
 pub mod request;
 pub mod sequence;
 mod storage;
@@ -42,7 +43,7 @@ pub use logs::marks::legend;
 pub use logs::marks::traffic::{MessageLayerVm, MessageVm, SwarmGroupVm};
 pub use logs::vm::{DiagramVm, Ground, HeadVm, LaneVm, RingVm};
 pub use marks::drawing::{AnimationTiming, Drawing};
-pub use marks::mark::{Group, Mark, Role, Shape, Target, Text};
+pub use marks::mark::{Group, Mark, Role, Shape, Target, Text, ink};
 pub use marks::still::{Layer, Still};
 pub use marks::symbol::Symbol;
 pub use network::content::movement::Movement;

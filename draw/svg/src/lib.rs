@@ -1,20 +1,17 @@
-//! Writes the marks of a diagram as SVG text, for figures, exported pictures and posters.
+//! Writes the marks of a drawing as SVG text, for figures, exported pictures and posters.
 //!
 //! It needs no browser. Every colour is an attribute, and the text avoids the parts of SVG that
 //! office programs lack.
 #![allow(missing_docs, reason = "a name that explains itself needs no comment")]
 #![forbid(unsafe_code)]
 
-mod style;
 #[cfg(test)]
 mod tests;
 
-pub use style::Theme;
-
 use bilingual::html::xml_text;
+use diagram::paint::{Paint, Theme};
 use diagram::{Font, Group, Mark, Shape, Still};
 use std::fmt::Write as _;
-use style::{Element, Paint};
 
 /// The layout has measured the texts in Inter. Arial is no wider. resvg draws no text unless one of
 /// the named fonts is installed, so Linux needs the other two.
@@ -26,8 +23,8 @@ pub struct Writer {
     theme: Theme,
     /// The properties and colours that a class can turn dark. `None` if the theme is fixed.
     dark_classes: Option<Vec<(&'static str, &'static str)>>,
-    /// The paint of each path of elements so far.
-    paints: Vec<(Vec<Element>, Paint)>,
+    /// The paint of each mark so far, after the classes around it, its element and its classes.
+    paints: Vec<((String, &'static str, &'static str), Paint)>,
     /// The number of pictures so far, which makes the IDs of their patterns differ.
     pictures: usize,
 }
@@ -55,7 +52,7 @@ impl Writer {
 
     /// Returns a rectangle in the colour on which the app draws its diagrams.
     pub fn background(&mut self, width: i32, height: i32) -> String {
-        let paint = self.attributes(&[("fill", "--card")]);
+        let paint = self.attributes(&[("fill", "card")]);
         format!(r#"<rect width="{width}" height="{height}"{paint}/>"#)
     }
 
@@ -70,11 +67,11 @@ impl Writer {
                 r#"<g class="{}" transform="translate(0 {})">"#,
                 layer.class, layer.top
             );
-            let path = [still.class, &layer.class].map(|classes| style::element("g", classes));
             for group in &layer.groups {
+                let around = [still.class, &layer.class, &group.classes()].join(" ");
                 let _ = write!(body, r#"<g class="{}">"#, group.classes());
                 for mark in &group.marks {
-                    body += &self.mark(&path, group, mark, &mut hatched);
+                    body += &self.mark(&around, group, mark, &mut hatched);
                 }
                 body += "</g>";
             }
@@ -89,24 +86,16 @@ impl Writer {
     }
 
     /// Writes a mark, and adds its hue to `hatched` if it needs that pattern.
-    fn mark(
-        &mut self,
-        path: &[Element],
-        group: &Group,
-        mark: &Mark,
-        hatched: &mut Vec<u8>,
-    ) -> String {
+    fn mark(&mut self, around: &str, group: &Group, mark: &Mark, hatched: &mut Vec<u8>) -> String {
         let name = mark.shape.element_name();
-        let (mut start, mut element) = (format!("<{name}"), style::element(name, mark.class));
+        let (mut start, mut paint) = (format!("<{name}"), self.paint(name, mark.class, around));
         mark.shape.attributes(&mut |name, value| start += &format!(r#" {name}="{value}""#));
         if let Shape::Rect { is_hatched: true, .. } = mark.shape {
             let hue = group.hue.unwrap_or(0);
             hatched.extend((!hatched.contains(&hue)).then_some(hue));
             let _ = write!(start, r#" fill="url(#hatch-{}-{hue})""#, self.pictures);
-            element.push("[fill]".to_owned());
+            paint.retain(|(name, _)| *name != "fill");
         }
-        let mut paint =
-            self.paint([path, &[style::element("g", &group.classes()), element]].concat());
         let Shape::Text(text) = &mark.shape else {
             return format!("{start}{}/>", self.attributes(&paint));
         };
@@ -122,16 +111,17 @@ impl Writer {
         let mut halo = String::new();
         if paint.contains(&("paint-order", "stroke")) {
             paint.retain(|(name, _)| *name != "paint-order");
-            halo = format!("{start}{}>{words}</text>", self.attributes(&paint));
+            if !paint.contains(&("stroke", "none")) {
+                halo = format!("{start}{}>{words}</text>", self.attributes(&paint));
+            }
             paint.retain(|(name, _)| !name.starts_with("stroke"));
         }
         format!("{halo}{start}{}>{words}</text>", self.attributes(&paint))
     }
 
     fn hatch_pattern(&mut self, hue: u8) -> String {
-        let pattern = style::element("pattern", diagram::style::hue_class(hue));
         let [ground, line] = ["hatch__background", "hatch__line"].map(|class| {
-            let paint = self.paint(vec![pattern.clone(), style::element("rect", class)]);
+            let paint = self.paint("rect", class, diagram::style::hue_class(hue));
             self.attributes(&paint)
         });
         format!(
@@ -140,13 +130,20 @@ impl Writer {
         )
     }
 
-    fn paint(&mut self, path: Vec<Element>) -> Paint {
-        if let Some((_, paint)) = self.paints.iter().find(|(known, _)| *known == path) {
-            return paint.clone();
+    /// Returns the attributes of [`Paint::of`], which searches the whole table.
+    fn paint(
+        &mut self,
+        element: &'static str,
+        classes: &'static str,
+        around: &str,
+    ) -> Vec<(&'static str, &'static str)> {
+        let is_same = |it: &(String, _, _)| (&*it.0, it.1, it.2) == (around, element, classes);
+        if let Some((_, paint)) = self.paints.iter().find(|(key, _)| is_same(key)) {
+            return paint.attributes().collect();
         }
-        let paint = style::paint(&path);
-        self.paints.push((path, paint.clone()));
-        paint
+        let paint = Paint::of(element, classes, around);
+        self.paints.push(((around.to_owned(), element, classes), paint));
+        paint.attributes().collect()
     }
 
     /// Returns a paint as attributes, each with a space before it.

@@ -1,10 +1,5 @@
-use super::style::{element, paint};
 use super::*;
 use diagram::{Layer, Rect, Role, Scale, Text};
-
-fn paint_of(group: &str, name: &str, class: &str) -> Paint {
-    paint(&[element("g", "logs"), element("g", group), element(name, class)])
-}
 
 fn still(role: Role, variant: &'static str, marks: Vec<Mark>) -> Still {
     let (title, hue) = (String::new(), Some(2));
@@ -21,31 +16,19 @@ fn text(words: &str) -> Mark {
 }
 
 #[test]
-fn a_mark_gets_the_hue_of_its_group() {
-    let expected =
-        [("stroke", "--term-3-line"), ("stroke-width", "1.3"), ("fill", "--term-3-fill")];
-    assert_eq!(paint_of("cell term-3", "rect", "cell__box"), expected);
-}
-
-#[test]
-fn the_more_specific_rule_wins_although_it_comes_first() {
-    // `.badge.is-leader .badge__disc` precedes the rules for discs in `.logs`.
-    let leader = paint_of("badge is-leader term-1", "circle", "badge__disc");
-    assert!(leader.contains(&("fill", "--term-1-solid")), "{leader:?}");
-    assert!(leader.contains(&("stroke-width", "1.7")), "{leader:?}");
-}
-
-#[test]
-fn a_negated_class_excludes_a_rule() {
-    let is_dashed = |group| {
-        paint_of(group, "rect", "cell__box").iter().any(|(name, _)| *name == "stroke-dasharray")
+fn an_unstable_cell_is_dashed_until_it_is_fsynced() {
+    let shape = Shape::Rect { area: Rect::new(0, 0, 9, 9), radius: 2, is_hatched: false };
+    let is_dashed = |variant| {
+        let cell =
+            still(Role::Cell, variant, vec![Mark { class: "cell__box", shape: shape.clone() }]);
+        Writer::new(Theme::Light).picture(&cell).contains(r#"stroke-dasharray="4 2.5""#)
     };
     assert_eq!(["cell--unstable", "cell--unstable is-synced"].map(is_dashed), [true, false]);
 }
 
 #[test]
 fn each_theme_has_the_colours_of_the_app() {
-    let inks = [Theme::Light, Theme::Dark, Theme::Projector].map(|theme| theme.colour("--ink"));
+    let inks = [Theme::Light, Theme::Dark, Theme::Projector].map(|theme| theme.colour("ink"));
     assert_eq!(inks, [Some("#17181c"), Some("#f2f0ea"), Some("#0c0d10")]);
 }
 

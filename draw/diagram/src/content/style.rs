@@ -14,7 +14,7 @@ pub fn hue(term: u64) -> Hue {
     }
 }
 
-/// Returns the CSS class that `pictures.css` defines for a hue.
+/// Returns the CSS class of a hue.
 pub fn hue_class(hue: Hue) -> &'static str {
     const CLASSES: [&str; 9] =
         ["term-0", "term-1", "term-2", "term-3", "term-4", "term-5", "term-6", "term-7", "term-8"];

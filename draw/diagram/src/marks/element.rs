@@ -15,6 +15,7 @@ impl Shape {
             | Shape::Slope(..)
             | Shape::Curve(_)
             | Shape::Strike(..)
+            | Shape::Path(_)
             | Shape::Symbol { .. } => "path",
         }
     }
@@ -40,6 +41,7 @@ impl Shape {
                 add("transform", placed(*centre, -90));
             }
             Shape::Line(points) => add("d", outline(points, 'L')),
+            Shape::Path(data) => add("d", data.clone()),
             Shape::Wave(swings) => add("d", wave(swings)),
             Shape::Curve(controls) => add("d", outline(controls, 'C')),
             Shape::Strike(from, to) | Shape::Slope(from, to) => {

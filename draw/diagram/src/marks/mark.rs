@@ -95,6 +95,8 @@ pub enum Role {
     Chip,
     /// The letter of a node's side in the partition editor.
     Side,
+    /// A part of a drawing that is not a diagram of the main pane, such as the chart.
+    Part,
 }
 
 impl Role {
@@ -155,6 +157,7 @@ impl Role {
             Role::Dot => "message-dot",
             Role::Chip => "message-chip",
             Role::Side => "partition-side",
+            Role::Part => "drawn-part",
         }
     }
 
@@ -210,7 +213,7 @@ pub struct Group {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Mark {
-    /// The CSS class, which gives the colours.
+    /// The CSS classes, which have their paint in the table of [`crate::paint`].
     pub class: &'static str,
     pub shape: Shape,
 }
@@ -247,6 +250,9 @@ pub enum Shape {
         degrees: i32,
     },
     Text(Text),
+    /// The data of an SVG path, which can have thousands of small shapes. It has no box, so texts
+    /// do not avoid it.
+    Path(String),
 }
 
 /// One line of text.
@@ -263,21 +269,21 @@ pub struct Text {
 
 impl Text {
     /// Returns a text whose centre line starts at `at`.
-    pub(crate) fn start(words: impl Into<String>, font: Font, at: Point) -> Self {
+    pub fn start(words: impl Into<String>, font: Font, at: Point) -> Self {
         let words = words.into();
         let top = at.y + font.baseline_drop() - font.ascent();
         let area = Rect::new(at.x, top, font.width(&words), font.ascent() + font.descent());
         Text { words, font, area, is_centred: false }
     }
 
-    pub(crate) fn centred(words: impl Into<String>, font: Font, at: Point) -> Self {
+    pub fn centred(words: impl Into<String>, font: Font, at: Point) -> Self {
         let mut text = Text { is_centred: true, ..Text::start(words, font, at) };
         text.area.x -= text.area.width / 2;
         text
     }
 
     /// Returns a text whose centre line ends at `at`.
-    pub(crate) fn end(words: impl Into<String>, font: Font, at: Point) -> Self {
+    pub fn end(words: impl Into<String>, font: Font, at: Point) -> Self {
         let mut text = Text::start(words, font, at);
         text.area.x -= text.area.width;
         text
@@ -289,10 +295,10 @@ impl Text {
 }
 
 /// The CSS classes of the colours of a text.
-pub(crate) mod ink {
-    pub(crate) const STRONG: &str = "ink-strong";
-    pub(crate) const SOFT: &str = "ink-soft";
-    pub(crate) const FAINT: &str = "ink-faint";
+pub mod ink {
+    pub const STRONG: &str = "ink-strong";
+    pub const SOFT: &str = "ink-soft";
+    pub const FAINT: &str = "ink-faint";
     pub(crate) const BAD: &str = "ink-bad";
     pub(crate) const COMMITTED: &str = "ink-committed";
     pub(crate) const APPLIED: &str = "ink-applied";
@@ -342,6 +348,7 @@ impl Shape {
             }
             Shape::Strike(from, to) => vec![Rect::between(*from, *to)],
             Shape::Symbol { symbol, at, .. } => vec![symbol.area(*at)],
+            Shape::Path(_) => Vec::new(),
         }
     }
 }
@@ -375,7 +382,12 @@ impl Group {
         })
     }
 
-    pub(crate) fn variant(self, variant: &'static str) -> Self {
+    /// Creates a [`Role::Part`]. Its place in the drawing identifies it.
+    pub fn part() -> Self {
+        Group::new(Role::Part, 0)
+    }
+
+    pub fn variant(self, variant: &'static str) -> Self {
         Group { variant, ..self }
     }
 
@@ -383,7 +395,7 @@ impl Group {
         Group { row, ..self }
     }
 
-    pub(crate) fn hue(self, hue: Hue) -> Self {
+    pub fn hue(self, hue: Hue) -> Self {
         Group { hue: Some(hue), ..self }
     }
 
@@ -399,36 +411,40 @@ impl Group {
         self.target(watch.map(Target::Why))
     }
 
-    pub(crate) fn with(mut self, class: &'static str, shape: Shape) -> Self {
+    pub fn with(mut self, class: &'static str, shape: Shape) -> Self {
         self.marks.push(Mark { class, shape });
         self
     }
 
-    pub(crate) fn rect(self, class: &'static str, area: Rect, radius: i32) -> Self {
+    pub fn rect(self, class: &'static str, area: Rect, radius: i32) -> Self {
         self.with(class, Shape::Rect { area, radius, is_hatched: false })
     }
 
-    pub(crate) fn circle(self, class: &'static str, centre: Point, radius: i32) -> Self {
+    pub fn circle(self, class: &'static str, centre: Point, radius: i32) -> Self {
         self.with(class, Shape::Circle { centre, radius })
     }
 
-    pub(crate) fn line(self, class: &'static str, points: Vec<Point>) -> Self {
+    pub fn line(self, class: &'static str, points: Vec<Point>) -> Self {
         self.with(class, Shape::Line(points))
     }
 
-    pub(crate) fn symbol(self, class: &'static str, symbol: Symbol, at: Point) -> Self {
+    pub fn path(self, class: &'static str, data: String) -> Self {
+        self.with(class, Shape::Path(data))
+    }
+
+    pub fn symbol(self, class: &'static str, symbol: Symbol, at: Point) -> Self {
         self.with(class, Shape::Symbol { symbol, at, degrees: 0 })
     }
 
     /// Adds an arrowhead whose tip is about at `tip`.
-    pub(crate) fn arrowhead(self, class: &'static str, tip: Point, degrees: i32) -> Self {
+    pub fn arrowhead(self, class: &'static str, tip: Point, degrees: i32) -> Self {
         let (sin, cos) = f64::from(degrees).to_radians().sin_cos();
         let back = |part: f64| (part * f64::from(Symbol::ARROWHEAD_REACH)).round() as i32;
         let at = Point::new(tip.x - back(cos), tip.y - back(sin));
         self.with(class, Shape::Symbol { symbol: Symbol::Arrowhead, at, degrees })
     }
 
-    pub(crate) fn text(self, class: &'static str, text: Text) -> Self {
+    pub fn text(self, class: &'static str, text: Text) -> Self {
         self.with(class, Shape::Text(text))
     }
 

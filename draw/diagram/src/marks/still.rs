@@ -1,7 +1,8 @@
-//! A diagram as one picture that neither moves nor takes input, for figures, exports and posters.
+//! A drawing as one picture that neither moves nor takes input, for figures, exports and posters.
 use super::mark::{Group, Role, Shape};
 use super::symbol::Symbol;
 use crate::content::message_look::MarkerKind;
+use crate::geometry::PaneSize;
 use crate::geometry::scale::Scale;
 use crate::logs::marks::traffic::MessageVm;
 use crate::logs::vm::{DiagramVm, Ground, LaneVm, RingVm};
@@ -34,7 +35,19 @@ pub struct Layer {
 }
 
 impl Still {
-    pub fn of_lanes(vm: &DiagramVm) -> Self {
+    /// Creates a picture at its own size, whose paints depend only on its layers and groups.
+    pub fn new((width, height): (i32, i32), layers: Vec<Layer>, description: String) -> Self {
+        Still { width, height, scale: Scale::ONE, class: "", layers, description }
+    }
+
+    /// Returns the picture at the largest scale at which it fits into `room`.
+    pub fn fitted(self, room: PaneSize) -> Self {
+        let percent = |room: f64, length: i32| room as i32 * 100 / length.max(1);
+        let scale = percent(room.width, self.width).min(percent(room.height, self.height));
+        Still { scale: Scale(scale.max(1)), ..self }
+    }
+
+    pub(crate) fn of_lanes(vm: &DiagramVm) -> Self {
         let top = vm.ruler.height;
         let bottom = top + vm.overlay.height;
         let mut layers = Vec::from_iter(vm.lanes.iter().map(|it| lane(it, top)));
@@ -84,12 +97,22 @@ impl Still {
             |role| matches!(role, Role::Shade | Role::Border | Role::Partition | Role::Strip);
         let groups = self.layers.iter().flat_map(|layer| &layer.groups);
         let marks = groups.filter(|group| !can_be_cut(group.role)).flat_map(|group| &group.marks);
-        let end = marks.flat_map(|mark| mark.shape.boxes()).map(|area| area.right()).max();
+        let right = |shape: &Shape| match shape {
+            Shape::Path(_) => Some(self.width),
+            _ => shape.boxes().iter().map(|area| area.right()).max(),
+        };
+        let end = marks.filter_map(|mark| right(&mark.shape)).max();
         self.width = end.map_or(self.width, |end| end.min(self.width));
     }
 }
 
 impl Layer {
+    /// Creates a layer that starts at the top of its picture.
+    pub fn of(class: &str, groups: Vec<Group>) -> Self {
+        Layer { top: 0, class: class.to_owned(), groups }
+    }
+
+    /// Creates a layer without the tooltips, the targets and the controls of `groups`.
     fn new(top: i32, class: &str, groups: &[Group]) -> Self {
         let mut groups = groups.to_vec();
         for group in &mut groups {

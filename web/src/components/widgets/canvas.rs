@@ -1,6 +1,7 @@
 //! Prepares a canvas for painting.
 use crate::components::log_diagram::drawing::scaled;
 use diagram::Scale;
+use diagram::paint::Paint;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
@@ -20,4 +21,29 @@ pub(crate) fn fit(canvas: &HtmlCanvasElement, (width, height): (i32, i32), scale
     }
     let _ = canvas.style().set_property("width", &format!("{}px", scaled(width, scale)));
     ratio
+}
+
+/// A paint with the colours that the browser has for it now.
+#[derive(PartialEq)]
+pub(crate) struct Brush {
+    pub fill: Option<String>,
+    pub stroke: Option<String>,
+    pub stroke_width: f64,
+}
+
+impl Brush {
+    pub(crate) fn new(canvas: &HtmlCanvasElement, paint: Paint) -> Self {
+        let colour = |name| style_property(canvas, &format!("--{name}"));
+        let (stroke, width) = paint.stroke().unzip();
+        Brush {
+            fill: paint.fill().and_then(colour),
+            stroke: stroke.and_then(colour),
+            stroke_width: width.map_or(0.0, js_sys::parse_float),
+        }
+    }
+}
+
+/// Returns the computed value of a CSS property, which follows the theme and forced colours.
+pub(crate) fn style_property(canvas: &HtmlCanvasElement, name: &str) -> Option<String> {
+    web_sys::window()?.get_computed_style(canvas).ok()??.get_property_value(name).ok()
 }

@@ -20,7 +20,6 @@ pub(super) struct Props {
 
 #[derive(Default)]
 pub(super) struct MovingTraffic {
-    samples: NodeRef,
     canvas: NodeRef,
     painter: Option<Rc<RefCell<Painter>>>,
     listener: Option<FrameListener>,
@@ -37,7 +36,6 @@ impl Component for MovingTraffic {
     fn view(&self, _: &Context<Self>) -> Html {
         html! {
             <div class="ring__layer">
-                <svg ref={&self.samples} width="0" height="0" aria-hidden="true" />
                 <canvas ref={&self.canvas} />
             </div>
         }
@@ -57,7 +55,7 @@ impl MovingTraffic {
         let (clock, _) = ctx.link().context::<VirtualClock>(Callback::noop())?;
         let (feed, _) = ctx.link().context::<TrafficFeed>(Callback::noop())?;
         if self.painter.is_none() {
-            let painter = Painter::new(self.canvas.cast()?, self.samples.cast()?, palette)?;
+            let painter = Painter::new(self.canvas.cast()?, palette)?;
             self.painter = Some(Rc::new(painter.into()));
         }
         let painter = self.painter.clone()?;

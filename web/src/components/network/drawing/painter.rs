@@ -1,17 +1,16 @@
 //! Paints marks on a canvas.
-use super::palette::{Brush, Palette};
+use super::palette::Palette;
 use crate::components::log_diagram::drawing::BOLD_WEIGHT;
-use crate::components::widgets::canvas;
+use crate::components::widgets::canvas::{self, Brush};
 use diagram::{Drawing, Group, Mark, Point, Rect, Shape, Symbol};
 use std::cell::RefCell;
 use std::f64::consts::{FRAC_PI_2, TAU};
 use std::rc::Rc;
-use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, Path2d};
+use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, Path2d};
 
 pub(super) struct Painter {
     canvas: HtmlCanvasElement,
     context: CanvasRenderingContext2d,
-    samples: Element,
     /// Device pixels per pixel of the drawing.
     ratio: f64,
     palette: Rc<RefCell<Palette>>,
@@ -23,15 +22,10 @@ pub(super) struct Painter {
 }
 
 impl Painter {
-    pub(super) fn new(
-        canvas: HtmlCanvasElement,
-        samples: Element,
-        palette: Rc<RefCell<Palette>>,
-    ) -> Option<Self> {
+    pub(super) fn new(canvas: HtmlCanvasElement, palette: Rc<RefCell<Palette>>) -> Option<Self> {
         Some(Painter {
             context: canvas::context(&canvas)?,
             canvas,
-            samples,
             ratio: 1.0,
             palette,
             current: None,
@@ -43,7 +37,7 @@ impl Painter {
     /// Gives the canvas the size of `drawing`, and follows a change of the theme.
     pub(super) fn fit(&mut self, drawing: &Drawing) {
         self.ratio = canvas::fit(&self.canvas, (drawing.width, drawing.height), drawing.scale);
-        self.palette.borrow_mut().follow_theme(&self.samples);
+        self.palette.borrow_mut().follow_theme(&self.canvas);
         (self.current, self.font_size) = (None, None);
     }
 
@@ -60,7 +54,7 @@ impl Painter {
     }
 
     fn paint_mark(&mut self, group: &Group, mark: &Mark) -> Option<()> {
-        let brush = self.take_up_brush(group, mark)?;
+        let brush = self.take_up_brush(group, mark);
         if let Shape::Symbol { symbol, at, degrees } = mark.shape {
             return self.paint_symbol(&brush, symbol, at, degrees);
         }
@@ -70,7 +64,10 @@ impl Painter {
             Shape::Text(text) => {
                 let size = text.font.size;
                 if self.font_size.replace(size) != Some(size) {
-                    context.set_font(&format!("{BOLD_WEIGHT} {size}px {}", brush.font_family));
+                    context.set_font(&format!(
+                        "{BOLD_WEIGHT} {size}px {}",
+                        self.palette.borrow().font_family
+                    ));
                 }
                 let [x, y, width] = [text.area.x, text.baseline(), text.area.width].map(f64::from);
                 return context.fill_text_with_max_width(&text.words, x, y, width).ok();
@@ -84,6 +81,7 @@ impl Painter {
                 points.iter().for_each(|it| context.line_to(it.x.into(), it.y.into()))
             }
             Shape::Symbol { .. }
+            | Shape::Path(_)
             | Shape::Wave(_)
             | Shape::Slope(..)
             | Shape::Curve(_)
@@ -129,8 +127,8 @@ impl Painter {
     }
 
     /// Sets the context up for a mark, and returns its brush.
-    fn take_up_brush(&mut self, group: &Group, mark: &Mark) -> Option<Rc<Brush>> {
-        let brush = self.palette.borrow_mut().brush(&self.samples, group, mark)?;
+    fn take_up_brush(&mut self, group: &Group, mark: &Mark) -> Rc<Brush> {
+        let brush = self.palette.borrow_mut().brush(&self.canvas, group, mark);
         // The browser parses a colour each time that it is set, so only the differences are set.
         let before = self.current.replace(brush.clone());
         let before = before.as_ref();
@@ -147,7 +145,7 @@ impl Painter {
                 self.context.set_line_width(brush.stroke_width);
             }
         }
-        Some(brush)
+        brush
     }
 }
 
