@@ -224,8 +224,8 @@ impl Demand {
         Demand { rules: self.rules, history_rows: self.history_rows, ..sample }
     }
 
-    /// Returns this demand with its logs replaced by `count` unsettled entries, and without a
-    /// history. The result is the same at every step of free play.
+    /// Returns this demand with `count` unsettled entries as its logs, with the rules for growing
+    /// logs, and without a repair or a history. The result is the same at every step of free play.
     pub(crate) fn with_entries(&self, count: Index) -> Self {
         let log = LogDemand {
             last_entry: count,

@@ -18,8 +18,9 @@ impl Context<'_> {
         nodes
     }
 
-    /// Returns whether a node's lane is opened into three rows. The Storage diagram opens its nodes.
-    /// A picture of a subject also opens a node whose `unstable` overrides entries in `Storage`.
+    /// Returns whether a node's lane is opened into three rows. The Storage diagram opens its
+    /// nodes. A picture of a subject also opens a node whose `unstable` overrides entries in
+    /// `Storage`.
     pub(crate) fn is_opened(&self, node: &NodeView) -> bool {
         let is_open_by_itself = || {
             self.is_at_subject()
@@ -33,7 +34,8 @@ impl Context<'_> {
     }
 }
 
-/// Returns the leader, or else a candidate, or else the leader that the others still follow.
+/// Returns the leader, or else a candidate, or else the leader that a node still follows, or else
+/// the first node.
 fn leading_node(context: &Context) -> Option<NodeId> {
     let nodes = &context.run.nodes;
     let candidates = running_nodes_by_term(nodes, |role| role != StateType::Follower);

@@ -31,7 +31,7 @@ impl Curve {
 
     /// Returns the control points of the curve up to `distance`.
     pub(crate) fn until(&self, distance: f64) -> [Point; 4] {
-        self.split(distance).map(rounded)
+        self.until_exactly(distance).map(rounded)
     }
 
     pub fn length(&self) -> f64 {
@@ -64,10 +64,11 @@ impl Curve {
     }
 
     fn locate(&self, distance: f64) -> (f64, f64) {
-        self.split(distance)[3]
+        self.until_exactly(distance)[3]
     }
 
-    fn split(&self, distance: f64) -> [(f64, f64); 4] {
+    /// Returns the control points of the curve up to `distance`, without rounding them.
+    fn until_exactly(&self, distance: f64) -> [(f64, f64); 4] {
         let piece = self.distances.partition_point(|end| *end < distance).clamp(1, PIECES);
         let (from, to) = (self.distances[piece - 1], self.distances[piece]);
         let part = if to > from { ((distance - from) / (to - from)).clamp(0.0, 1.0) } else { 0.0 };

@@ -96,8 +96,8 @@ impl<'a> Chooser<'a> {
         }
     }
 
-    /// The usual picture. If that would scroll at the anchor, or have small text in a room, one with
-    /// only the nodes of the anchor.
+    /// The usual picture. If that would scroll at the anchor, or have small text in a room, one
+    /// with only the nodes of the anchor.
     fn anchored(&self) -> Candidate<'a> {
         let (picture, demand) = self.usual();
         let is_crowded = |entries| {

@@ -6,13 +6,15 @@ use std::rc::Rc;
 #[derive(Clone, Debug, Default)]
 pub struct Room {
     pub fit: Fit,
-    /// The room to take instead of the picture's own, so that nothing moves in a series of pictures.
+    /// The room to take instead of the picture's own, so that nothing moves in a series of
+    /// pictures.
     pub reserved: Option<Demand>,
     /// The demands of the pictures that have the same scale as this one.
     pub same_scale: Rc<[Demand]>,
     /// Whether those pictures have something else below them in their pane.
     pub is_pane_shared: bool,
-    /// The nodes that keep their lanes if a tight picture would scroll. The others become thin lines.
+    /// The nodes that keep their lanes if a tight picture would scroll. The others become thin
+    /// lines.
     pub essential_nodes: Option<Vec<NodeId>>,
     /// The columns reach at least this index.
     pub min_last_index: Index,

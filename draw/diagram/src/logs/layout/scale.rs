@@ -1,4 +1,5 @@
-//! Chooses the scale of the lanes. It is the same on all cards of a stretch, and at all steps of free play.
+//! Chooses the scale of the lanes. It is the same on all cards of a stretch, and at all steps of
+//! free play.
 use super::Layout;
 use super::arrangement::{Arrangement, LaneForm};
 use crate::demand::Demand;

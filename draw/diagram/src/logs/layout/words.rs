@@ -154,6 +154,7 @@ impl Words {
         })
     }
 
+    /// Returns the horizontal positions of the texts in a tall or a medium lane.
     fn tall(demand: &Demand, widths: &Widths, gutter: i32, cell: CellSize) -> Self {
         let has_strips = demand.lanes.iter().any(|lane| lane.progress);
         let is_compact = !demand.has_etcd_values && !has_strips;
@@ -187,6 +188,7 @@ impl Words {
         }
     }
 
+    /// Returns the horizontal positions of the texts in a lane of the Storage diagram.
     fn boxed(widths: &Widths, gutter: i32, form: LaneForm) -> Self {
         let head_x = gutter + 41;
         let values_x = head_x + ROLE_WIDTH + widths.term_extra;

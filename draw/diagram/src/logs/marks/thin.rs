@@ -15,6 +15,7 @@ const WORD_GAP: i32 = 6;
 /// The greatest distance from the gutter to the end of `Match`.
 const MATCH_END: i32 = 300;
 
+/// Draws the thin line that stands for one or several folded nodes: its log, names and `Match`.
 pub(super) fn draw(canvas: &mut Canvas, placed: Placed, thin: &Thin) {
     draw_log(canvas, placed);
     let (words, y) = (&placed.layout.words, placed.rows.role);

@@ -63,7 +63,8 @@ pub(super) fn border(network: &Network, ring: &Ring) -> Vec<Way> {
     corners.windows(2).map(|ends| Way { start: ends[0], end: ends[1] }).collect()
 }
 
-/// Returns the way of a dot in a cut direction. It ends before the cross or the partition's line.
+/// Returns the way of a dot in a direction that the caller knows to be cut. It ends before the
+/// cross or the partition's line. Returns `None` if the ring has no such link.
 pub(super) fn way_to_cut(network: &Network, ring: &Ring, (from, to): Direction) -> Option<Way> {
     let way = ring.dot_way(ring.link((from, to))?);
     if network.first_side.contains(&from) != network.first_side.contains(&to) {
