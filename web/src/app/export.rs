@@ -33,7 +33,7 @@ impl App {
             Export::Svg | Export::Png => {
                 let mut diagrams = share::picture::diagrams(store);
                 diagrams.iter_mut().for_each(Still::trim_width);
-                let svg = image::svg(&root, &diagrams, &text::caption(store));
+                let svg = image::svg(store.view.prefs.theme, &diagrams, &text::caption(store));
                 let (svg, base) =
                     (svg.ok_or(keys::NOTICE_NO_PICTURE)?, store.view.base_url.clone());
                 wasm_bindgen_futures::spawn_local(async move {

@@ -185,7 +185,7 @@ impl App {
     /// Returns the diagrams on the screen as SVG text, which has the same size at every step.
     fn picture(&self, caption: &[String]) -> Option<String> {
         let diagrams = share::picture::diagrams(&self.store);
-        Some(image::svg(&self.root.cast()?, &diagrams, caption)?.text)
+        Some(image::svg(self.store.view.prefs.theme, &diagrams, caption)?.text)
     }
 
     /// Dispatches an action through the component's message queue.

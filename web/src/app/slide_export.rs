@@ -1,7 +1,6 @@
 //! Exports pictures for slides. The component draws one picture at a time, and then downloads the
 //! archive. Unmounting it cancels the export.
 use super::export::SVG_FILE;
-use crate::components::share::slides::stage;
 use crate::effects::{files, image, lessons, packager};
 use gloo_timers::callback::Timeout;
 use js_sys::Array;
@@ -66,7 +65,7 @@ impl Job {
 
 pub(super) enum Msg {
     Advance,
-    /// The picture on the stage has been drawn as SVG text and as a PNG.
+    /// The slide has been drawn as SVG text and as a PNG.
     Drawn(String, Blob),
     Archived(Blob, Status),
     Failed,
@@ -74,7 +73,6 @@ pub(super) enum Msg {
 
 #[derive(Default)]
 pub(super) struct SlideExport {
-    root: NodeRef,
     slide: Option<Box<SlideVm>>,
     /// The path and the content of each file so far.
     files: Array,
@@ -95,7 +93,7 @@ impl Component for SlideExport {
 
     fn update(&mut self, ctx: &Context<Self>, message: Msg) -> bool {
         match message {
-            Msg::Advance => return self.advance(ctx),
+            Msg::Advance => self.advance(ctx),
             Msg::Drawn(svg, png) => {
                 let output = ctx.props().slides.borrow().output;
                 if output.is_one_image() {
@@ -106,7 +104,6 @@ impl Component for SlideExport {
                     let _ = writeln!(self.captions, "{} {}", slide.name, slide.caption);
                 }
                 self.advance(ctx);
-                return true;
             }
             Msg::Archived(archive, status) => {
                 let saved = files::download_blob("raftglass-slides.zip", &archive);
@@ -118,34 +115,19 @@ impl Component for SlideExport {
     }
 
     fn view(&self, _: &Context<Self>) -> Html {
-        html! { <>{ for self.slide.iter().map(|slide| stage(slide, &self.root)) }</> }
-    }
-
-    /// Draws the picture that has just been put on the stage.
-    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
-        let Some(slide) = &self.slide else {
-            return;
-        };
-        let svg = self.root.cast().and_then(|root| image::slide(&root, slide));
-        let base = ctx.props().base_url.clone();
-        let drawn = async move {
-            let svg = svg?.with_fonts(&base).await;
-            let png = svg.to_png(PNG_SCALE).await?;
-            Some(Msg::Drawn(svg.text, png))
-        };
-        ctx.link().send_future(async { drawn.await.unwrap_or(Msg::Failed) });
+        Html::default()
     }
 }
 
 impl SlideExport {
-    /// Moves toward the next picture, and returns whether there is one to render.
-    fn advance(&mut self, ctx: &Context<Self>) -> bool {
+    /// Moves toward the next picture, and draws it once it is there.
+    fn advance(&mut self, ctx: &Context<Self>) {
         let next = ctx.props().advance(ctx.link().callback(|()| Msg::Advance), &mut self.timeout);
         let progress = ctx.props().slides.borrow().progress();
         ctx.props().report(progress);
         match next {
             None => {}
-            Some(Advance::Picture(slide)) => self.slide = Some(slide),
+            Some(Advance::Picture(slide)) => self.draw(ctx, slide),
             Some(Advance::Finished(status)) if self.image.is_some() => {
                 let output = ctx.props().slides.borrow().output;
                 ctx.props().report(self.download_image(output).map_or(Status::Failed, |()| status));
@@ -160,7 +142,17 @@ impl SlideExport {
             }
             Some(_) => ctx.props().report(Status::Failed),
         }
-        self.slide.is_some()
+    }
+
+    fn draw(&mut self, ctx: &Context<Self>, slide: Box<SlideVm>) {
+        let (svg, base) = (image::slide(&slide), ctx.props().base_url.clone());
+        self.slide = Some(slide);
+        let drawn = async move {
+            let svg = svg?.with_fonts(&base).await;
+            let png = svg.to_png(PNG_SCALE).await?;
+            Some(Msg::Drawn(svg.text, png))
+        };
+        ctx.link().send_future(async { drawn.await.unwrap_or(Msg::Failed) });
     }
 
     fn download_image(&mut self, output: Output) -> Option<()> {

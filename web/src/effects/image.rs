@@ -1,21 +1,21 @@
 //! Exports the visible diagrams as one SVG image, or as a PNG drawn from it.
 //!
 //! The image needs nothing from the app, and looks the same in any browser.
-mod copy;
 mod slide;
 
 pub(crate) use slide::slide;
 
-use super::{find_all, fonts};
+use super::fonts;
 use bilingual::html::xml_text;
-use copy::{Frame, computed_style, copy};
+use diagram::paint::Theme;
 use diagram::{Font, Still};
 use js_sys::Promise;
+use model::store::base::prefs;
 use std::fmt::Write as _;
-use svg::{FONT_FAMILY, Theme, Writer};
+use svg::{FONT_FAMILY, Writer};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Blob, CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement};
+use web_sys::{Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement};
 
 /// The padding around the image, and between two of its diagrams, in CSS pixels.
 const MARGIN: i32 = 16;
@@ -26,22 +26,24 @@ const CAPTION_LINE: (i32, i32) = (22, 13);
 /// PNG pixels per CSS pixel.
 const PNG_SCALE: f64 = 2.0;
 
-/// Returns the theme in which the browser shows the app at `root`.
-fn theme(root: &Element) -> Option<Theme> {
-    let window = root.owner_document()?.default_view()?;
-    Some(if root.get_attribute("data-theme")? == "projector" {
-        Theme::Projector
-    } else if computed_style(&window, root, "color-scheme").contains("dark") {
-        Theme::Dark
-    } else {
-        Theme::Light
-    })
+/// Returns the colours in which the browser shows the chosen theme.
+fn colours(theme: prefs::Theme) -> Theme {
+    let prefers_dark = || {
+        let query = web_sys::window()?.match_media("(prefers-color-scheme: dark)").ok()??;
+        Some(query.matches())
+    };
+    match theme {
+        prefs::Theme::Projector => Theme::Projector,
+        prefs::Theme::Dark => Theme::Dark,
+        prefs::Theme::Auto if prefers_dark() == Some(true) => Theme::Dark,
+        prefs::Theme::Auto | prefs::Theme::Light => Theme::Light,
+    }
 }
 
-/// Puts `diagrams` and the other drawings inside `root` side by side, with the caption `lines`
-/// above them. Returns `None` if there is nothing to draw.
-pub(crate) fn svg(root: &Element, diagrams: &[Still], lines: &[String]) -> Option<SvgImage> {
-    let theme = theme(root)?;
+/// Puts `diagrams` side by side, with the caption `lines` above them. Returns `None` if there is
+/// nothing to draw.
+pub(crate) fn svg(theme: prefs::Theme, diagrams: &[Still], lines: &[String]) -> Option<SvgImage> {
+    let theme = colours(theme);
     let (mut writer, mut content) = (Writer::new(theme), String::new());
     let (mut right, mut top) = (MARGIN, MARGIN);
     for (at, line) in lines.iter().enumerate() {
@@ -49,28 +51,18 @@ pub(crate) fn svg(root: &Element, diagrams: &[Still], lines: &[String]) -> Optio
             content,
             r#"<text x="{MARGIN}" y="{}" fill="{}" font-family="{FONT_FAMILY}" font-size="{}" font-weight="{}">{}</text>"#,
             top + CAPTION_LINE.1,
-            theme.colour("--ink")?,
+            theme.colour("ink")?,
             CAPTION_FONT.size,
             if at == 0 { 700 } else { 400 },
             xml_text(line),
         );
         top += CAPTION_LINE.0;
     }
-    let mut sizes = Vec::new();
     for still in diagrams {
         content += &placed(&mut writer, still, right, top);
-        sizes.push(still.size());
         right += still.size().0 + MARGIN;
     }
-    for drawing in find_all(root, ".has-inside .inside svg, .chart-pane svg") {
-        let frame = Frame::of(&drawing).at(right.into(), top.into());
-        if frame.width > 0.0 {
-            content += &copy(&drawing, frame)?;
-            sizes.push((frame.width as i32, frame.height as i32));
-            right += frame.width as i32 + MARGIN;
-        }
-    }
-    let height = top + sizes.iter().map(|(_, height)| *height).max()? + MARGIN;
+    let height = top + diagrams.iter().map(|it| it.size().1).max()? + MARGIN;
     let caption_width = lines.iter().map(|line| CAPTION_FONT.width(line)).max().unwrap_or(0);
     Some(SvgImage::new(&mut writer, right.max(caption_width + 2 * MARGIN), height, &content))
 }

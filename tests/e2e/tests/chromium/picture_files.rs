@@ -109,7 +109,7 @@ async fn no_picture_file_has_a_value_that_it_does_not_draw() -> Result {
     let all = files.iter().flat_map(|(name, content)| found(name, content));
     assert_eq!(Vec::from_iter(all), ["Zseen"; 2], "{:?}", files.keys());
 
-    // The chart is copied from the page, where it has hidden tooltips.
+    // On the page, the chart has hidden tooltips.
     app.visit("?locale=en&scenario=failover&tab=chart").await?;
     app.page.wait_for_element(".chart-fault").await?;
     app.keys("u").await?;

@@ -104,7 +104,7 @@ async fn a_cancelled_export_downloads_nothing_and_the_next_one_starts_afresh() -
     assert_eq!(app.page.count(".slides-start progress").await?, 1);
     app.click("slides-cancel").await?;
     app.page.wait_for_text(STATUS, "Cancelled").await?;
-    assert_eq!(app.page.count(".raftglass-slide-stage").await?, 0);
+    assert_eq!(app.page.count(".slides-start progress").await?, 0);
     app.page.js("release()").await?;
     app.click("slides-from-current").await?;
     let files = download(&app, &path).await?;

@@ -2,7 +2,7 @@
 
 pub(crate) mod timeline;
 
-use crate::components::log_diagram::drawing::BOLD_WEIGHT;
+use crate::components::log_diagram::drawing::layers;
 use crate::components::toolbar::steady_writes;
 use crate::components::widgets::button::Button;
 use crate::components::widgets::focus::focus_without_scrolling;
@@ -11,13 +11,11 @@ use crate::components::widgets::measured::Measured;
 use crate::components::widgets::picker::{Picker, picker};
 use crate::components::widgets::props::Props;
 use crate::components::widgets::px::{px, view_box};
-use diagram::style::hue_class;
 use diagram::{Point, Rect};
 use model::action::{Panel, Time, View};
 use model::i18n::keys;
 use model::store::screen::sizes::MeasuredPane;
-use model::view_model::history::chart::{ChartVm, DrawingVm, FaultVm, Form, LayerVm, TextVm};
-use std::fmt::Write;
+use model::view_model::history::chart::{ChartVm, DrawingVm, FaultVm};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -126,7 +124,7 @@ fn faults(props: &Props<DrawingVm>) -> Html {
         html! {
             <g class="chart-fault" role="img" aria-label={tip.words.clone()} {tabindex}>
                 { rect("chart-fault__target", *target) }
-                <g class="chart-fault__tip">{ rect("", Rect::new(x - 4, y - 2, width + 8, height + 4)) }{ text(tip) }</g>
+                <g class="chart-fault__tip">{ rect("", Rect::new(x - 4, y - 2, width + 8, height + 4)) }<text x={px(x)} y={px(tip.baseline())}>{ tip.words.clone() }</text></g>
             </g>
         }
     };
@@ -154,26 +152,7 @@ fn faults(props: &Props<DrawingVm>) -> Html {
 pub(crate) fn drawing(vm: &DrawingVm) -> Html {
     html! {
         <svg class="chart" viewBox={view_box(vm.width, vm.height)} role="img" aria-label={vm.description.clone()}>
-            <g>{ for vm.layers.iter().map(layer) }</g>
-            <g>{ for vm.texts.iter().map(text) }</g>
+            { layers(&vm.still().layers) }
         </svg>
     }
-}
-
-fn layer(vm: &LayerVm) -> Html {
-    let mut outline = String::new();
-    for Rect { x, y, width, height } in &vm.shapes {
-        let _ = match vm.form {
-            Form::Area => write!(outline, "M{x} {y}h{width}v{height}H{x}z"),
-            Form::Line => write!(outline, "M{x} {y}l{width} {height}"),
-            Form::Cross => {
-                write!(outline, "M{x} {y}l{width} {height}m0-{height}l-{width} {height}")
-            }
-        };
-    }
-    html! { <path class={classes!(vm.class, vm.hue.map(hue_class))} d={outline} /> }
-}
-
-fn text(TextVm { area, font, words }: &TextVm) -> Html {
-    html! { <text x={px(area.x)} y={px(area.y + font.ascent())} font-weight={font.is_bold.then_some(BOLD_WEIGHT)}>{ words.clone() }</text> }
 }

@@ -3,7 +3,7 @@
 use super::pointer::target_attribute;
 use crate::components::log_diagram::hatches::hatch_fill;
 use crate::components::widgets::px::{px, view_box};
-use diagram::{Drawing, Font, Group, Mark, Rect, Role, Scale, Shape, Target, Text};
+use diagram::{Drawing, Font, Group, Layer, Mark, Rect, Role, Scale, Shape, Target, Text};
 use yew::prelude::*;
 use yew::virtual_dom::{VList, VTag};
 
@@ -84,9 +84,26 @@ pub(super) fn rect(class: &'static str, area: Rect) -> Html {
     tag.into()
 }
 
+/// Renders groups that have no identity, so that each updates the elements at its place.
+pub(in crate::components) fn parts(groups: &[Group]) -> Html {
+    groups.iter().map(|it| Html::from(group_without_key(it))).collect()
+}
+
+pub(in crate::components) fn layers(layers: &[Layer]) -> Html {
+    layers
+        .iter()
+        .map(|it| html! { <g class={it.class.clone()}>{ parts(&it.groups) }</g> })
+        .collect()
+}
+
 pub(in crate::components) fn group(group: &Group) -> VTag {
-    let mut tag = VTag::new("g");
+    let mut tag = group_without_key(group);
     tag.key = Some(format!("{}{} {}", group.role.class(), group.id, group.row).into());
+    tag
+}
+
+fn group_without_key(group: &Group) -> VTag {
+    let mut tag = VTag::new("g");
     tag.add_attribute("class", group.classes());
     if let Some((name, value)) = group.target.map(target_attribute) {
         tag.add_attribute(name, value);

@@ -1,9 +1,9 @@
 //! The timeline: a diagram of the run that is also a slider.
-mod drawing;
 mod scrubber;
 mod slider;
 mod tracks;
 
+use crate::components::log_diagram::drawing::{layers, parts};
 use crate::components::widgets::button::on_click;
 use crate::components::widgets::memo::memo;
 use crate::components::widgets::props::Props;
@@ -16,15 +16,12 @@ pub(crate) use slider::slider;
 pub(crate) use tracks::tracks;
 use yew::prelude::*;
 
-/// The space at both ends of the dotted lines that replace the hidden part of a lesson.
-const HIDDEN_LINE_INSET: i32 = 8;
-
 /// Renders the timeline. Clicking or dragging seeks, and the slider's value is the position. In the
 /// sequence diagram, clicking a message selects it.
 pub(crate) fn pane(props: &Props<TimelineVm>) -> Html {
     let (vm, dispatch) = (&props.vm, &props.dispatch);
     let drawing = &vm.drawing;
-    let (x, height) = (vm.cursor, drawing.height);
+    let height = drawing.height;
     let seek_at = Callback::from({
         let vm = vm.clone();
         move |event: PointerEvent| {
@@ -44,19 +41,8 @@ pub(crate) fn pane(props: &Props<TimelineVm>) -> Html {
     html! {
         <Scrubber class="timeline" label={vm.label.clone()} position={vm.position} end={vm.end} value={vm.value.clone()} {seek_at} {selection_at} dispatch={dispatch.clone()}>
             <svg class="timeline__diagram" width={px(drawing.width)} height={px(height)} viewBox={view_box(drawing.width, height)} aria-hidden="true">
-                <svg width={px(visible_width)} height={px(height)}>{ memo(drawing.clone(), drawing::drawing) }</svg>
-                if vm.hidden_from_x.is_some() {
-                    { for drawing.lanes.iter().map(|lane| html! {
-                        <path class="timeline__hidden" d={format!("M{} {}H{}", visible_width + HIDDEN_LINE_INSET, lane.y, drawing.width - HIDDEN_LINE_INSET)} />
-                    }) }
-                }
-                if let Some(line) = &vm.selected_line {
-                    <path class="timeline__selected" d={line.clone()} />
-                }
-                <g class="timeline__cursor" transform={format!("translate({x} 0)")}>
-                    <path d={format!("M0 6V{height}")} />
-                    <circle cy="7" r="6" />
-                </g>
+                <svg width={px(visible_width)} height={px(height)}>{ memo(drawing.clone(), |it| layers(&it.layers())) }</svg>
+                { parts(&[vm.overlay()]) }
             </svg>
         </Scrubber>
     }

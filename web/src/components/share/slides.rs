@@ -1,18 +1,10 @@
-//! The export of slides: the forms, and the stage on which a picture is drawn.
-use crate::components::inspect::inside;
-use crate::components::lecture::slide_drawing::slide_drawing;
-use crate::components::playback;
+//! The forms that export and print slides.
 use crate::components::widgets::button::Button;
-use crate::components::widgets::props::Props;
 use crate::components::widgets::segmented_control::segmented_control;
 use model::action::{Action, View};
 use model::i18n::{Key, Locale, keys};
-use model::store::base::prefs::Depth;
 use model::store::screen::slides::{SlidesAction, Status};
-use model::view_model::share::slides::{
-    PartFormVm, PrintFormVm, SlideVm, SlidesFormVm, StepFieldVm,
-};
-use std::rc::Rc;
+use model::view_model::share::slides::{PartFormVm, PrintFormVm, SlidesFormVm, StepFieldVm};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -83,22 +75,5 @@ fn part_form(vm: &PartFormVm, locale: Locale, dispatch: &Callback<Action>) -> Ht
             { field("slides-from", keys::SLIDES_FROM, &vm.from, SlidesAction::From) }
             { field("slides-to", keys::SLIDES_TO, &vm.to, SlidesAction::To) }
         </>
-    }
-}
-
-/// Renders the drawings of a picture that are not made of marks. They are out of sight, under a
-/// root element of their own, so that the layout of the app does not affect them. Each picture gets
-/// new elements, which never animate.
-pub(crate) fn stage(vm: &SlideVm, root: &NodeRef) -> Html {
-    let props = Props { vm: Rc::new(()), locale: vm.prefs.locale, dispatch: Callback::noop() };
-    let etcd_view = (vm.prefs.depth == Depth::Etcd).then_some("etcd-view");
-    html! {
-        <div key={vm.name.clone()} class="raftglass-slide-stage" inert=true aria-hidden="true">
-            <div ref={root} class={classes!("raftglass", "presenting", etcd_view)} data-theme={vm.prefs.theme.as_str()} lang={vm.prefs.locale.lang()}>
-                { for vm.inside.iter().map(|drawing| inside::drawing(&props.with_vm(drawing))) }
-                { for vm.drawing.iter().map(|drawing| slide_drawing(drawing, vm.prefs.locale)) }
-                { for vm.sequence_diagram.iter().map(|it| playback::timeline::pane(&props.with_vm(it))) }
-            </div>
-        </div>
     }
 }

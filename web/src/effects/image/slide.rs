@@ -1,7 +1,6 @@
-//! Combines a slide's diagrams, the drawings on the stage and the caption into a picture.
-use super::copy::{Frame, copy};
-use super::{MARGIN, SvgImage, placed, theme};
-use crate::effects::{find_all, fonts};
+//! Combines a slide's drawings and its caption into a picture.
+use super::{MARGIN, SvgImage, colours, placed};
+use crate::effects::fonts;
 use bilingual::html::xml_text;
 use diagram::{Point, Still};
 use model::store::screen::sizes::Size;
@@ -11,33 +10,29 @@ use model::view_model::share::slides::{
 };
 use std::fmt::Write as _;
 use svg::{FONT_FAMILY, Writer};
-use web_sys::Element;
 
-/// Returns the picture of `vm`, whose other drawings are rendered in `root`.
-pub(crate) fn slide(root: &Element, vm: &SlideVm) -> Option<SvgImage> {
-    let theme = theme(root)?;
-    let (mut writer, line_color) = (Writer::new(theme), theme.colour("--line")?);
+pub(crate) fn slide(vm: &SlideVm) -> Option<SvgImage> {
+    let (theme, locale) = (colours(vm.prefs.theme), vm.prefs.locale);
+    let (mut writer, line_color) = (Writer::new(theme), theme.colour("line")?);
     let network = vm.network.iter().map(|it| Still::of_network(it));
     let stills = Vec::from_iter(network.chain(vm.diagram.iter().map(|it| it.still())));
     let mut content = diagrams(&mut writer, &stills, vm.logs_size);
-    for drawing in find_all(root, ":scope > .inside svg") {
-        let Size { width, height } = vm.logs_size;
-        let frame = Frame { left: SIDE_MARGIN, top: 0.0, width: width - 2.0 * SIDE_MARGIN, height };
-        content.push_str(&copy(&drawing, frame)?);
+    let (margin, logs_height) = (SIDE_MARGIN as i32, vm.logs_size.height as i32);
+    if let Some(inside) = &vm.inside {
+        let room = Size { width: vm.logs_size.width - 2.0 * SIDE_MARGIN, ..vm.logs_size };
+        content += &centred(&mut writer, inside.still(locale), Point::new(margin, 0), room);
     }
-    for diagram in find_all(root, ".timeline__diagram") {
-        let frame = Frame::of(&diagram).at(SIDE_MARGIN, vm.logs_size.height);
-        content.push_str(&rule(Point::new(0, vm.logs_size.height as i32), vm.height, line_color));
-        content.push_str(&copy(&diagram, frame)?);
+    if let Some(sequence) = &vm.sequence_diagram {
+        content += &rule(Point::new(0, logs_height), vm.height, line_color);
+        content += &placed(&mut writer, &sequence.still(), margin, logs_height);
     }
-    for drawing in find_all(root, ".slide-drawing svg") {
-        let left = f64::from(vm.caption_corner.x) + SIDE_MARGIN;
-        let top = f64::from(vm.height) - DRAWING_HEIGHT;
-        let width = SLIDE.width - SIDE_MARGIN - left;
-        content.push_str(&copy(&drawing, Frame { left, top, width, height: DRAWING_HEIGHT })?);
+    if let Some(drawing) = &vm.drawing {
+        let corner = Point::new(vm.caption_corner.x + margin, vm.height - DRAWING_HEIGHT as i32);
+        let room = Size::new(SLIDE.width - SIDE_MARGIN - f64::from(corner.x), DRAWING_HEIGHT);
+        content += &centred(&mut writer, drawing.still(locale), corner, room);
     }
     content.push_str(&rule(vm.caption_corner, vm.height, line_color));
-    let (ink, mono) = (theme.colour("--ink")?, format!("'{}',monospace", fonts::MONO));
+    let (ink, mono) = (theme.colour("ink")?, format!("'{}',monospace", fonts::MONO));
     for line in &vm.caption_lines {
         let font = if line.style == LineStyle::Code { &mono } else { FONT_FAMILY };
         let _ = writeln!(
@@ -55,6 +50,14 @@ pub(crate) fn slide(root: &Element, vm: &SlideVm) -> Option<SvgImage> {
         );
     }
     Some(SvgImage::new(&mut writer, SLIDE.width as i32, vm.height, &content))
+}
+
+/// Writes a drawing as large as it fits into `room`, in the centre of that room.
+fn centred(writer: &mut Writer, still: Still, corner: Point, room: Size) -> String {
+    let still = still.fitted(room);
+    let (width, height) = still.size();
+    let left = corner.x + (room.width as i32 - width) / 2;
+    placed(writer, &still, left, corner.y + (room.height as i32 - height) / 2)
 }
 
 fn span(style: SpanStyle, text: &str, mono: &str) -> String {

@@ -29,7 +29,8 @@ impl Screen<'_> {
         self.study.lesson.as_ref().and_then(|lesson| lesson.diagram()).cloned().unwrap_or_default()
     }
 
-    /// Returns the look of the picture on the screen. A slide from a lesson has that lesson's layers.
+    /// Returns the look of the picture on the screen. A slide from a lesson has that lesson's
+    /// layers.
     pub(crate) fn look(&self) -> Look {
         let DiagramChoice { diagram, mut focus, .. } = self.diagram();
         // A node of the focus can join the cluster at a later step.

@@ -12,7 +12,7 @@ mod tests;
 pub mod timeline;
 
 pub use axis::Axis;
-pub use drawing::{DrawingVm, FaultVm, Form, LayerVm, TextVm};
+pub use drawing::{DrawingVm, FaultVm};
 
 use crate::action::{Panel, View};
 use crate::i18n::{args, keys};

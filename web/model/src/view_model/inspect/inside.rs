@@ -3,8 +3,10 @@
 
 mod arrows;
 mod contents;
+mod marks;
 mod node;
 mod parts;
+mod places;
 mod replay;
 mod shown;
 #[cfg(test)]
@@ -13,7 +15,7 @@ mod words;
 
 pub use arrows::{Arrow, ArrowVm};
 pub use parts::{Part, Status};
-pub use words::{CELL_GAP, CellVm, LineVm, TEXT_WIDTH, WIDE_TEXT_WIDTH, cell_label};
+pub use words::{CellVm, LineVm};
 
 use super::source::picture::opened_node;
 use crate::action::{Action, Code, Direction, Select};

@@ -1,4 +1,5 @@
 //! The drawing of a tab, which a slide has below its text.
+use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::lectures::stored_view::TabDrawing;
 use crate::store::screen::network::NetworkPlace;
@@ -7,7 +8,7 @@ use crate::view_model::inspect::inside::{Click, InsideVm, inside};
 use crate::view_model::inspect::progress::diagram_of_slide;
 use crate::view_model::inspect::progress::states::StateDiagramVm;
 use crate::view_model::network::drawing::network_diagram;
-use diagram::NetworkVm;
+use diagram::{NetworkVm, Still};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -16,6 +17,17 @@ pub enum SlideDrawingVm {
     Inside(Rc<InsideVm>),
     Network(Rc<NetworkVm>),
     Chart(Rc<DrawingVm>),
+}
+
+impl SlideDrawingVm {
+    pub fn still(&self, locale: Locale) -> Still {
+        match self {
+            Self::States(states) => states.still(),
+            Self::Inside(inside) => inside.still(locale),
+            Self::Network(network) => Still::of_network(network),
+            Self::Chart(chart) => chart.still(),
+        }
+    }
 }
 
 /// Returns the drawing of the slide on screen, for the current step.

@@ -30,7 +30,7 @@ pub(super) fn featured_on_slide(store: &Store, request: &Request) -> Option<Vec<
         featured.add_nodes(parties.iter().copied().take(count));
     }
     if !request.hides_earlier_leader() {
-        featured.add_nodes(store.run.leader());
+        featured.add_nodes(newest_leader(store));
     }
     featured.add_nodes(request.evidence.struck.iter().map(|it| it.node).take(1));
     let mut nodes = store.lab().node_summaries();
@@ -44,6 +44,14 @@ pub(super) fn featured_on_slide(store: &Store, request: &Request) -> Option<Vec<
         }
     }
     (!featured.nodes.is_empty()).then_some(featured.nodes)
+}
+
+/// Returns the leader whose `Progress` the diagram shows unless the user selects another.
+pub(super) fn newest_leader(store: &Store) -> Option<NodeId> {
+    let nodes = store.lab().node_summaries();
+    narration::running_nodes_by_term(&nodes, |role| role == StateType::Leader)
+        .first()
+        .map(|it| it.id)
 }
 
 /// Returns the latest removal of a write that a slide's text names and that no log has any more.

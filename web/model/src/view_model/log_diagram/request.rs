@@ -1,5 +1,7 @@
 //! Says what the diagram shows: in free play, on a card, in a question and on a slide.
-use super::named::{featured_on_slide, named_writes, quoted_entries, removal_on_slide};
+use super::named::{
+    featured_on_slide, named_writes, newest_leader, quoted_entries, removal_on_slide,
+};
 use super::{highlights, inspected};
 use crate::mode::{PageLayout, SourceLayout};
 use crate::store::Store;
@@ -37,7 +39,7 @@ pub fn request(store: &Store, size: PaneSize) -> Request<'_> {
         request.subject.featured = featured_on_slide(store, &request);
     } else if is_crowded_summary(store) {
         let mentioned = &request.subject.mentioned[..];
-        request.subject.featured = store.run.leader().map(|it| [&[it], mentioned].concat());
+        request.subject.featured = newest_leader(store).map(|it| [&[it], mentioned].concat());
     }
     request
 }

@@ -4,6 +4,7 @@
 mod axis;
 mod drawing;
 mod exchange;
+mod marks;
 mod requests;
 pub mod slider;
 mod targets;

@@ -2,8 +2,9 @@
 
 use super::axis::{Axis, seconds};
 use diagram::style::Hue;
-use diagram::{Font, Point, Rect};
+use diagram::{Font, Group, Layer, Point, Rect, Still, Text, ink};
 use history::Period;
+use std::fmt::Write;
 
 /// The height of a line of text.
 pub(super) const LINE: i32 = 16;
@@ -25,8 +26,8 @@ pub struct DrawingVm {
     pub height: i32,
     pub axis: Axis,
     /// From back to front.
-    pub layers: Vec<LayerVm>,
-    pub texts: Vec<TextVm>,
+    pub(super) layers: Vec<Series>,
+    pub(super) texts: Vec<Text>,
     pub faults: Vec<FaultVm>,
     /// The part in which the horizontal position stands for a time.
     pub plot: Rect,
@@ -40,12 +41,12 @@ pub struct FaultVm {
     /// The area that the pointer can hover over.
     pub target: Rect,
     /// Their time and their names, which appear on hover and on focus.
-    pub tip: TextVm,
+    pub tip: Text,
 }
 
 /// All shapes with one look. They become one element, because there can be thousands.
 #[derive(Clone, Debug, PartialEq)]
-pub struct LayerVm {
+pub(super) struct Series {
     pub class: &'static str,
     pub hue: Option<Hue>,
     pub form: Form,
@@ -54,24 +55,31 @@ pub struct LayerVm {
 
 /// How the rectangle of a shape is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Form {
+pub(super) enum Form {
     Area,
     /// From the top left to the bottom right corner. Without a size, it is a dot.
     Line,
     Cross,
 }
 
-#[derive(Clone, Debug, PartialEq)]
-pub struct TextVm {
-    pub area: Rect,
-    pub font: Font,
-    pub words: String,
+/// Returns a text with its top left corner at this place.
+pub(super) fn text(x: i32, top: i32, font: Font, words: String) -> Text {
+    Text::start(words, font, Point::new(x, top + font.ascent() - font.baseline_drop()))
 }
 
-impl TextVm {
-    pub(super) fn new(x: i32, top: i32, font: Font, words: String) -> Self {
-        let area = Rect::new(x, top, font.width(&words), font.ascent() + font.descent());
-        TextVm { area, font, words }
+impl Series {
+    fn group(&self) -> Group {
+        let mut outline = String::new();
+        for Rect { x, y, width, height } in &self.shapes {
+            let _ = match self.form {
+                Form::Area => write!(outline, "M{x} {y}h{width}v{height}H{x}z"),
+                Form::Line => write!(outline, "M{x} {y}l{width} {height}"),
+                Form::Cross => {
+                    write!(outline, "M{x} {y}l{width} {height}m0-{height}l-{width} {height}")
+                }
+            };
+        }
+        Group { hue: self.hue, ..Group::part() }.path(self.class, outline)
     }
 }
 
@@ -80,6 +88,15 @@ impl DrawingVm {
         let (layers, texts, faults, plot, description) = Default::default();
         let axis = Axis::new(width, period);
         DrawingVm { width, height: 0, axis, layers, texts, faults, plot, description }
+    }
+
+    /// Returns the marks, without the tips of the faults.
+    pub fn still(&self) -> Still {
+        let words = self.texts.iter().fold(Group::part(), |group, text| {
+            group.text(if text.font.is_bold { ink::STRONG } else { ink::SOFT }, text.clone())
+        });
+        let groups = self.layers.iter().map(Series::group).chain([words]).collect();
+        Still::new((self.width, self.height), vec![Layer::of("", groups)], self.description.clone())
     }
 
     pub fn is_in_plot(&self, Point { x, y }: Point) -> bool {
@@ -102,7 +119,7 @@ impl DrawingVm {
     ) -> &mut Vec<Rect> {
         let found = self.layers.iter().position(|it| (it.class, it.hue) == (class, hue));
         let at = found.unwrap_or_else(|| {
-            self.layers.push(LayerVm { class, hue, form, shapes: Vec::new() });
+            self.layers.push(Series { class, hue, form, shapes: Vec::new() });
             self.layers.len() - 1
         });
         &mut self.layers[at].shapes
@@ -128,20 +145,20 @@ impl DrawingVm {
     pub(super) fn shade(&mut self, class: &'static str, (left, right): (i32, i32), band: Band) {
         if self.layers.iter().all(|it| it.class != class) {
             self.layers
-                .insert(0, LayerVm { class, hue: None, form: Form::Area, shapes: Vec::new() });
+                .insert(0, Series { class, hue: None, form: Form::Area, shapes: Vec::new() });
         }
         let (top, bottom) = band;
         self.layer(class, None, Form::Area).push(Rect::new(left, top, right - left, bottom - top));
     }
 
     pub(super) fn write(&mut self, x: i32, top: i32, font: Font, words: String) {
-        self.texts.push(TextVm::new(x, top, font, words));
+        self.texts.push(text(x, top, font, words));
     }
 
     /// Writes a text unless it would meet an earlier one. Returns whether it has.
     pub(super) fn write_if_free(&mut self, x: i32, top: i32, font: Font, words: String) -> bool {
         let (right, bottom) = (x + font.width(&words), top + font.ascent() + font.descent());
-        let meets = |TextVm { area, .. }: &TextVm| {
+        let meets = |Text { area, .. }: &Text| {
             area.x < right + TEXT_GAP / 2
                 && x < area.right() + TEXT_GAP / 2
                 && area.y < bottom

@@ -1,7 +1,7 @@
 //! The ticks of the faults and repairs. They have no label, because most do no harm.
 
 use super::axis::seconds;
-use super::drawing::{DrawingVm, FaultVm, LINE, TextVm};
+use super::drawing::{DrawingVm, FaultVm, LINE, text};
 use crate::i18n::{args, keys};
 use crate::store::run::undo::action_name::ActionName;
 use crate::view_model::Scene;
@@ -58,7 +58,7 @@ pub(super) fn draw(scene: Scene, drawing: &mut DrawingVm, measurements: &Measure
         drawing.draw_time("chart__fault", *at_ms, (y - TICK_HEIGHT, y));
         drawing.faults.push(FaultVm {
             target: Rect::new(x - MIN_DISTANCE / 2, y - LINE / 2, MIN_DISTANCE, LINE),
-            tip: TextVm::new(left, y - LINE / 2 - LINE, Font::PLAIN, words),
+            tip: text(left, y - LINE / 2 - LINE, Font::PLAIN, words),
         });
     }
 }

@@ -9,6 +9,7 @@ use crate::store::base::prefs::Tab;
 use crate::store::screen::sizes::{MeasuredPane, Size};
 use crate::view_model::history::{RowVm, recent};
 use crate::view_model::lecture::drawing::{SlideDrawingVm, slide_drawing};
+use crate::view_model::share::picture::diagrams;
 use cluster::view::RequestOutcome;
 use diagram::Rect;
 use std::rc::Rc;
@@ -237,4 +238,12 @@ fn a_tick_names_all_its_faults_where_they_take_effect() {
         3 s: transfer to n2
         3.2 s: inflight=1"#]]
     .assert_eq(&names.join("\n"));
+}
+
+#[test]
+fn an_exported_picture_has_the_chart_that_is_in_the_place_of_the_timeline() {
+    let mut store = after_crash(3, 5);
+    store.reduce(View::Resized(MeasuredPane::Timeline, Size::new(900.0, 156.0)));
+    assert!(store.screen().has_chart_as_timeline());
+    assert!(diagrams(&store).contains(&responses(&store).still()));
 }

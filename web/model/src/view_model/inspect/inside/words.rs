@@ -9,11 +9,11 @@ use diagram::Font;
 use raft_core::{HardState, Index, MessageType, NodeId, Term};
 
 /// The room for a line of a box, in the units of the drawing.
-pub const TEXT_WIDTH: i32 = 107;
+pub(super) const TEXT_WIDTH: i32 = 107;
 /// The room for a title in the Ready's column, which fits `MsgStorageAppend`.
-pub const WIDE_TEXT_WIDTH: i32 = 116;
+pub(super) const WIDE_TEXT_WIDTH: i32 = 116;
 /// The space after a cell.
-pub const CELL_GAP: i32 = 3;
+pub(super) const CELL_GAP: i32 = 3;
 const CELL_PADDING: i32 = 3;
 const STORAGE_APPEND: &str = "MsgStorageAppend";
 
@@ -32,7 +32,7 @@ pub struct CellVm {
 }
 
 /// A bare number in a cell is a term in the log diagram, so an index gets a sign.
-pub fn cell_label(index: Index) -> String {
+pub(super) fn cell_label(index: Index) -> String {
     format!("#{index}")
 }
 

@@ -1,5 +1,6 @@
 //! The state diagram of `Progress` for one leader. Each follower is drawn as a token (a small shape
 //! with its name) inside its current state.
+mod marks;
 #[cfg(test)]
 mod tests;
 

@@ -164,7 +164,7 @@ impl Axis {
     }
 
     /// Returns the x coordinate of an event in the overview.
-    pub fn overview_x(&self, ordinal: usize) -> i32 {
+    pub(super) fn overview_x(&self, ordinal: usize) -> i32 {
         self.left + ((self.max_right - self.left) as usize * ordinal / self.all.max(1)) as i32
     }
 }

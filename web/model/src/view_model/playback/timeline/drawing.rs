@@ -127,6 +127,8 @@ struct LaneLayout {
     /// The height of a leader's band.
     band_height: i32,
     has_names: bool,
+    /// The y coordinate at which the room for the lanes ends.
+    bottom: i32,
     /// The lane of client requests, if it is shown.
     client_lane: Option<ClientLane>,
 }
@@ -146,6 +148,7 @@ impl LaneLayout {
             ids,
             pitch,
             band_height: (pitch * 3 / 4).clamp(MIN_BAND_HEIGHT, MAX_BAND_HEIGHT),
+            bottom,
             has_names: bottom >= MIN_HEIGHT_FOR_NAMES,
         }
     }

@@ -113,8 +113,8 @@ pub(super) fn each_diagram(
     }
 }
 
-/// Calls `visit` with the request for the lanes of a stop, which can borrow the state within a call.
-/// They are no larger than their content, and leave out the nodes outside the focus.
+/// Calls `visit` with the request for the lanes of a stop, which can borrow the state within a
+/// call. They are no larger than their content, and leave out the nodes outside the focus.
 fn with_request(store: &Store, stop: FigureStop, size: PaneSize, visit: &mut dyn FnMut(Request)) {
     let mut request = request(store, size);
     let focus = &request.look.focus;

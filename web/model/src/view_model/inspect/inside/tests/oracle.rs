@@ -3,6 +3,7 @@
 
 use super::*;
 use crate::i18n::Locale;
+use crate::view_model::inspect::inside::words::{TEXT_WIDTH, WIDE_TEXT_WIDTH};
 use cluster::Cluster;
 use cluster::event::{Event, NetworkEvent, NodeEvent};
 use cluster::input::{Input, NetworkInput, NodeInput, ReadMode, Request};

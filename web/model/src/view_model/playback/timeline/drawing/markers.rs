@@ -10,9 +10,6 @@ const TICK_INSET: i32 = 8;
 const TICK_OVERHANG: i32 = 3;
 /// The width of the marker of a fault.
 const FAULT_WIDTH: i32 = 6;
-/// The length of the vertical line at a violation.
-const VIOLATION_LINE_HEIGHT: i32 = 400;
-
 /// Draws a marker for each crash, restart, other fault and violation.
 pub(super) fn markers(timeline: &Timeline, axis: &Axis, rows: &LaneLayout) -> Vec<PathVm> {
     let (from, to) = axis.position_range();
@@ -32,6 +29,7 @@ pub(super) fn markers(timeline: &Timeline, axis: &Axis, rows: &LaneLayout) -> Ve
                 && drawn.insert(style.class, x, y)
             {
                 last_fault = if is_fault { Some(x) } else { last_fault };
+                let y = if style.kinds == EventKinds::VIOLATION { rows.bottom } else { y };
                 (style.draw)(path_for_class(&mut paths, style.class), x, y);
             }
         }
@@ -57,7 +55,7 @@ pub(super) fn filtered_markers(
             draw_tick(&mut matches, x, y, rows.pitch - TICK_INSET);
         }
         if summary.kinds.intersects(EventKinds::VIOLATION) {
-            draw_vertical_line(&mut violations, x, y);
+            draw_vertical_line(&mut violations, x, rows.bottom);
         }
     }
     let mut paths = vec![
@@ -133,6 +131,6 @@ fn draw_zigzag(path: &mut String, x: i32, y: i32) {
     let _ = write!(path, "M{} {}l-4 4h4l-4 4", x + 2, y - 4);
 }
 
-fn draw_vertical_line(path: &mut String, x: i32, _: i32) {
-    let _ = write!(path, "M{x} 0V{VIOLATION_LINE_HEIGHT}");
+fn draw_vertical_line(path: &mut String, x: i32, bottom: i32) {
+    let _ = write!(path, "M{x} 0V{bottom}");
 }

@@ -1,6 +1,7 @@
 //! The places of the drawing's boxes and arrows.
 
-use model::view_model::inspect::inside::{Arrow, InsideVm, Part, TEXT_WIDTH, WIDE_TEXT_WIDTH};
+use super::words::{TEXT_WIDTH, WIDE_TEXT_WIDTH};
+use super::{Arrow, InsideVm, Part};
 
 pub(super) type Point = (i32, i32);
 
@@ -53,11 +54,13 @@ impl Places<'_> {
         self.last_row() + if self.has(Part::AppendThread) { 55 } else { 36 }
     }
 
+    /// Returns the rectangle around the fields of the `Ready`.
     pub(super) fn ready_frame(self) -> Area {
         ((READY - 3, 30), (READY_WIDTH + 6, self.last_row() - 37))
     }
 
-    pub(super) fn disk(self) -> Area {
+    /// Returns the rectangle around the boxes that are on disk.
+    pub(super) fn disk_frame(self) -> Area {
         let top = if self.has(Part::SnapshotFile) { 30 } else { 64 };
         ((STAGES - 3, top), (BOX_WIDTH + 6, ROWS[1] + BOX_HEIGHT + 3 - top))
     }
@@ -72,6 +75,7 @@ impl Places<'_> {
         }
     }
 
+    /// Returns the rectangle of a part's box.
     pub(super) fn area(self, part: Part) -> Area {
         let (x, row) = match part {
             Part::Vote => return ((RAFT, ROWS[0]), (BOX_WIDTH, LOW_HEIGHT)),
@@ -138,6 +142,7 @@ impl Places<'_> {
         }
     }
 
+    /// Returns the points of the arrow from one box to another.
     fn between(self, from: Part, to: Part) -> Vec<Point> {
         let (((from_x, from_y), (width, from_height)), ((to_x, to_y), (_, to_height))) =
             (self.area(from), self.area(to));
