@@ -4,7 +4,7 @@ use i18n::Locale;
 use i18n::args;
 use i18n::keys;
 use raft_core::{MessageType, ProgressState};
-use std::collections::BTreeSet;
+use sorting::SortWithKey;
 
 pub use i18n::Depth;
 
@@ -50,7 +50,10 @@ pub fn links(directions: &[(u64, u64)]) -> Vec<String> {
             Some(format!("n{from}→n{to}"))
         }
     };
-    BTreeSet::from_iter(directions).into_iter().filter_map(name).collect()
+    let mut sorted = directions.to_vec();
+    sorted.sort_with_key(|it| *it);
+    sorted.dedup();
+    sorted.iter().filter_map(name).collect()
 }
 
 /// Formats an inclusive range of log indexes: `entry 5` or `entries 5–7`.

@@ -18,6 +18,7 @@ use i18n::{Key, keys};
 use narration::format::Depth;
 use narration::running_nodes_by_term;
 use raft_core::{Index, NodeId, ProbeStrategy, StateType, Term};
+use sorting::SortWithKey;
 use timeline::Timeline;
 use timeline::lab::Lab;
 
@@ -274,7 +275,7 @@ impl<'a> RunContext<'a> {
         };
         let on_majority = |voters: &Vec<NodeId>| {
             let mut indexes = Vec::from_iter(voters.iter().map(persisted));
-            indexes.sort_unstable();
+            indexes.sort_with_key(|it| *it);
             indexes[(voters.len() - 1) / 2]
         };
         let sets = [&leader.config.voters, &leader.config.voters_outgoing];

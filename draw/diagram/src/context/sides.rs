@@ -1,6 +1,7 @@
 //! The sides of a partition: nodes that can reach each other, directly or through others, are on
 //! the same side.
 use raft_core::NodeId;
+use sorting::SortWithKey;
 use status::{Links, Status};
 use timeline::lab::Lab;
 
@@ -27,7 +28,7 @@ pub fn connected_groups(ids: &[NodeId], cuts: &[(NodeId, NodeId)]) -> Vec<Vec<us
             }
             next += 1;
         }
-        group.sort_unstable();
+        group.sort_with_key(|it| *it);
         groups.push(group);
     }
     groups

@@ -9,6 +9,7 @@ use super::{CardAnchor, GOAL, LEAVES_OUT, Problem, card_anchors, language, run, 
 use crate::challenge::count_actions;
 use cluster::input::{Input, NodeInput, Setting};
 use script::{ERROR_LIMIT, Goal, Predicate, Question, Run, ScriptError, command_text};
+use sorting::SortWithKey;
 use std::collections::BTreeSet;
 
 /// Maximum number of hints for a goal. A challenge must have exactly this many.
@@ -422,8 +423,10 @@ impl Checker<'_> {
             }
         }
         let parts = |card: &Card| {
-            let answers = card.answers.iter().map(|answer| answer.given.clone());
-            (answers.collect::<BTreeSet<_>>(), card.hints.len())
+            let mut answers = Vec::from_iter(card.answers.iter().map(|it| it.given.clone()));
+            answers.sort_with_key(String::clone);
+            answers.dedup();
+            (answers, card.hints.len())
         };
         for card in &english.cards {
             if let Some(other) = text.card(&card.name)
