@@ -42,7 +42,8 @@ fn script(seed: u64) -> String {
 
 #[test]
 fn bursts_have_no_false_sentence_and_no_missing_event() {
-    let audit = Audit::of_sweep(sweep::seeds(RUNS), |audit, seed| {
+    // In run 35, the client gives up on writes with different fates.
+    let audit = Audit::of_sweep(sweep::seeds(RUNS).chain([35]), |audit, seed| {
         let depth = if seed % 2 == 0 { Depth::Etcd } else { Depth::Paper };
         audit.run_script(&format!("burst {seed}"), &script(seed), depth);
     });

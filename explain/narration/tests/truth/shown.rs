@@ -199,14 +199,22 @@ impl Merged<'_> {
             singles
                 .retain(|it| Judge::new(self.oracle, &it.args).verdict(sentence) == Verdict::True);
         }
+        let lists = Vec::from_iter(LISTS.into_iter().filter(|it| self.is_about(it)));
         let Some(values) = self.values() else {
-            return self.has_each_combination(&singles, &LISTS);
+            return self.has_each_combination(&singles, &lists);
         };
         values.named.iter().all(|value| {
             let mut about_it = singles.clone();
             about_it.retain(|it| it.arg("value").is_some_and(|it| Name::parse(it).text == value));
-            self.has_each_combination(&about_it, &LISTS)
+            self.has_each_combination(&about_it, &lists)
         })
+    }
+
+    /// Returns whether a list is the subject, or is in a sentence. A report also keeps the values
+    /// of the reasons that it has dropped.
+    fn is_about(&self, list: &str) -> bool {
+        let shows = |it: &Key| self.text_of(*it).1.contains(&format!("%{{{list}}}"));
+        list == "node" || self.report.sentences.iter().any(shows)
     }
 
     /// Returns whether `singles` has a report for each way to choose one member of each list.
