@@ -200,8 +200,10 @@ fn in_random_runs_with_crashes_the_rows_are_the_real_unstable_storage_and_disk()
         "host=etcdserver snapshots=3/1",
         "bootstrap=true torn-tail=true",
     ];
-    let runs = sweep::seeds(200).zip(settings.into_iter().cycle());
-    let seen = sweep::map(runs, |(seed, setting)| {
+    // In these runs, the state machine is beyond a replaced entry, two leaders have queued appends,
+    // and a Ready waits for the apply thread.
+    let seen = sweep::map(sweep::seeds(200).chain([622, 786, 1_252]), |seed| {
+        let setting = settings[seed as usize % settings.len()];
         let mut seen = BTreeSet::new();
         let (mut rng, mut oracle) = (Prng::stream(seed, 1), Oracle::default());
         let mut run =

@@ -201,11 +201,13 @@ pub(crate) fn draw_bars(canvas: &mut Canvas, placed: Placed) {
     let dashed = |row: usize, class| {
         values.dashed_bars[row].map(|(last, title)| ((ends[row] + 1, last), class, title, row))
     };
+    // Under `unstable` there is room for only one bar, and the replaced entries were not applied.
+    let avoids_replaced = |last: Index| replaced_from(placed).is_none_or(|first| last < first);
     let bars = [
         dashed(0, "bar--unknown"),
         solid(0, "bar--committed", keys::PICTURE_RAIL_COMMITTED),
         solid(1, "bar--applied", keys::PICTURE_RAIL_APPLIED),
-        dashed(1, "bar--unreported"),
+        dashed(1, "bar--unreported").filter(|((_, last), ..)| avoids_replaced(*last)),
     ];
     for (id, bar) in (0..).zip(bars) {
         let Some(((first, index), class, title, row)) = bar else { continue };
@@ -225,8 +227,7 @@ pub(crate) fn draw_bars(canvas: &mut Canvas, placed: Placed) {
 /// because the replaced entries are not the committed ones.
 fn bar_pieces(placed: Placed, row: usize, (first, last): Span) -> Vec<(Span, i32)> {
     let usual_y = placed.rows.bars[row];
-    let replaced = placed.lane.places.as_ref().and_then(|places| places.replaced_from);
-    let mut pieces = match (replaced, &placed.rows.opened) {
+    let mut pieces = match (replaced_from(placed), &placed.rows.opened) {
         (Some(replaced), Some(opened)) if row == 0 => {
             let unstable_y = opened.tops[UNSTABLE] + placed.rows.cell_height;
             vec![
@@ -238,4 +239,9 @@ fn bar_pieces(placed: Placed, row: usize, (first, last): Span) -> Vec<(Span, i32
     };
     pieces.retain(|((first, last), _)| first <= last);
     pieces
+}
+
+/// Returns the first index at which `unstable` has replaced `Storage`, if the lane is opened.
+fn replaced_from(placed: Placed) -> Option<Index> {
+    placed.lane.places.as_ref()?.replaced_from
 }
