@@ -49,7 +49,8 @@ impl Blockage {
             if node.log.last < informed.log.applied {
                 voters(informed).contains(&node.id) && has_quorum(status, node, informed, faults)
             } else {
-                has_quorum(status, node, node, faults)
+                (node.role == StateType::Leader || voters(node).contains(&node.id))
+                    && has_quorum(status, node, node, faults)
             }
         };
         let blocks_all = |faults: &[Fault]| !status.nodes.iter().any(|it| could_lead(it, faults));

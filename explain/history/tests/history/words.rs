@@ -55,13 +55,13 @@ const SWARM_SITUATIONS: [&str; 8] = [
     "No node can reach a quorum", "The quorum needs", "the client sends to", "is set to crash",
 ];
 
-/// The swarm's runs in which a cause has outlived its fault, a snapshot was sent twice, and the
-/// steady writes have started under a deposed leader.
-const ONCE_FALSE: [u64; 3] = [419, 263, 459];
+/// The swarm's runs in which a cause has outlived its fault, a snapshot was sent twice, the steady
+/// writes have started under a deposed leader, and a node was elected late, in an earlier term.
+const ONCE_FALSE: [u64; 4] = [419, 263, 459, 425];
 
-/// The runs with lasting faults in which a step down was blamed on an isolated node, and a conflict
-/// on a lost append.
-const ONCE_CONTRADICTED: [u64; 2] = [55, 77];
+/// The runs with lasting faults in which a step down was blamed on an isolated node, a conflict on
+/// a lost append, and a removed node was taken for a possible leader.
+const ONCE_CONTRADICTED: [u64; 3] = [55, 77, 457];
 
 /// Reads the texts of one run.
 struct Reader<'a> {

@@ -94,9 +94,7 @@ impl Said<'_> {
     }
 
     fn leader_term(&self, index: Index) -> Option<Term> {
-        let leader = self.now().node(self.rejection().to);
-        let of_snapshot = (leader.log.snapshot.0 == index).then_some(leader.log.snapshot.1);
-        self.now().cluster.entry(leader.id, index).map(|it| it.term).or(of_snapshot)
+        self.now().term_at(self.rejection().to, index)
     }
 
     fn progress(&self, step: usize) -> &ProgressView {

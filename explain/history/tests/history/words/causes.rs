@@ -162,10 +162,10 @@ impl Step {
     /// A node that lacks entries which another has applied is judged by that one's configuration.
     fn could_lead(&self, node: &NodeView, faults: &[Fault]) -> bool {
         let ahead = self.nodes.iter().filter(|it| it.log.applied > node.log.last);
-        let Some(config) = ahead.max_by_key(|it| it.log.applied).map(|it| &it.config) else {
-            return self.has_quorum_despite(node.id, &node.config, faults);
-        };
-        config.voters.iter().chain(&config.voters_outgoing).any(|id| *id == node.id)
+        let informed = ahead.max_by_key(|it| it.log.applied);
+        let config = &informed.unwrap_or(node).config;
+        let is_voter = config.voters.iter().chain(&config.voters_outgoing).any(|id| *id == node.id);
+        (is_voter || informed.is_none() && node.role == Leader)
             && self.has_quorum_despite(node.id, config, faults)
     }
 
@@ -255,16 +255,22 @@ impl<'a> Said<'a> {
 
     /// Returns whether a leader has left in the step that is named, and no other has been elected
     /// between there and the first of the steps.
-    fn has_no_leader_since(&self, is_up: bool) -> bool {
+    fn has_no_leader_since(&self, is_step_down: bool) -> bool {
         let (id, left) = (self.node(0), self.numbers[0] as usize);
         let [before, after] = [left - 1, left].map(|at| &self.run.steps[at]);
-        // A node can be elected and leave in one step.
-        let is_election = |it: &Event| matches!(it, Event::Node(NodeEvent::RoleChanged { node, to: Leader, .. }) if *node == id);
-        let has_led = before.leads(id) || after.events.iter().any(is_election);
+        // A node can be elected, step down and crash in one step.
+        let changes = Vec::from_iter(after.events.iter().filter_map(|event| match *event {
+            Event::Node(NodeEvent::RoleChanged { node, from, to, .. }) if node == id => {
+                Some((from, to))
+            }
+            _ => None,
+        }));
+        let has_led = before.leads(id) || changes.iter().any(|(_, to)| *to == Leader);
+        let has_stepped_down = changes.iter().any(|(from, _)| *from == Leader);
         let is_leaderless = |at: usize| self.run.newest_leader(at).is_none();
         has_led
             && !after.leads(id)
-            && after.node(id).up == is_up
+            && if is_step_down { has_stepped_down } else { !after.node(id).up }
             && left <= self.at
             && (left..=self.since.max(left)).all(is_leaderless)
     }

@@ -51,7 +51,7 @@ impl Said<'_> {
                 // A node that resumes can change its log within the step.
                 let own = match self.run.steps[at].input {
                     Input::Node(_, NodeInput::Resume) => follower_term,
-                    _ => self.run.steps[at - 1].cluster.entry(id, index).map(|it| it.term),
+                    _ => self.run.steps[at - 1].term_at(id, index),
                 };
                 (follower, checked) == (id, index)
                     && own.map_or(Vec::new(), |own| vec![own, leader_term]) == self.numbers[1..]

@@ -322,6 +322,12 @@ impl Step {
         &self.nodes[id as usize - 1]
     }
 
+    /// Returns the term of an entry in a node's log, or of the last one that it has compacted.
+    pub(super) fn term_at(&self, id: NodeId, index: Index) -> Option<Term> {
+        let (compacted, term) = self.node(id).log.snapshot;
+        self.cluster.entry(id, index).map(|it| it.term).or((compacted == index).then_some(term))
+    }
+
     pub(super) fn nodes_where(&self, test: impl Fn(&NodeView) -> bool) -> Vec<NodeId> {
         self.nodes.iter().filter(|it| test(it)).map(|it| it.id).collect()
     }

@@ -187,7 +187,11 @@ pub(super) const RULES: Rules = &[
 /// The reasons that are about the steps of their row.
 #[rustfmt::skip]
 pub(super) const REASONS: Rules = &[
-    ("It was no longer a voter", |s| s.deposed().any(|old| !s.now().node(old.id).config.voters.contains(&old.id))),
+    ("It was no longer a voter", |s| s.deposed().any(|old| {
+        // A node that crashes in the same step shows the configuration on its disk.
+        !s.now().node(old.id).config.voters.contains(&old.id)
+            || happened!(s, Log(LogEvent::ConfChanged { node, config, .. }) if *node == old.id && !config.voters.contains(node))
+    })),
     ("A message from {n} had the later term {#}", |s| s.deposed().any(|old| {
         let inbox = &s.run.steps[s.at - 1].cluster.nodes()[old.id as usize - 1].host.inbox;
         let delivered = s.events().filter_map(|it| match it {
