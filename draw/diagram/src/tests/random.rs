@@ -7,7 +7,7 @@ use causes::evidence::{Evidence, Query};
 use cluster::input::{MessageId, MessageInput, ReadMode, Request as ClientRequest};
 use cluster::prng::Prng;
 use cluster::view::MessageView;
-use raft_core::{ConfChangeSingle, ConfChangeType, ConfChangeV2, MessageType};
+use raft_core::{ConfChangeSingle, ConfChangeType, ConfChangeV2, MessageType, ProgressState};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use test_support::sweep;
@@ -159,11 +159,11 @@ impl Ledger {
     }
 }
 
-/// If this step sends or handles a rejection, asserts that the follower's lane shows the hint.
+/// If this step sends or handles a rejection, asserts that the follower's lane shows the last hint.
 /// Returns the number of hints checked, 0 or 1. Skips a step in which another node resumes and
 /// handles its queued messages, because the headline is then about that node alone.
 fn check_hint(run: &Timeline, request: &Request, vm: &DiagramVm) -> usize {
-    let rejection = run.events().iter().find_map(|event| match *event {
+    let rejection = run.events().iter().rev().find_map(|event| match *event {
         Event::Log(
             LogEvent::AppRejected { follower, hint, .. }
             | LogEvent::RejectHandled { follower, hint, stale: false, .. },
@@ -179,7 +179,11 @@ fn check_hint(run: &Timeline, request: &Request, vm: &DiagramVm) -> usize {
     // In Replicate, the leader does not use the hint.
     let resolved = Context::new(request);
     let backoff = resolved.run.repair(follower).and_then(|it| it.backoffs.last());
-    if backoff.is_some_and(|it| it.state == raft_core::ProgressState::Replicate) {
+    let was_replicating = run.events().iter().any(|event| {
+        matches!(event, Event::Log(LogEvent::ProgressChanged { follower: node, before, .. })
+            if *node == follower && before.state == ProgressState::Replicate)
+    });
+    if was_replicating || backoff.is_some_and(|it| it.state == ProgressState::Replicate) {
         return 0;
     }
     let is_hint = |words: String| {

@@ -1,8 +1,8 @@
 //! Places the captions of a backoff. Each stays at its mark, and never moves beside another entry.
 //! If it has no room there, its letter stays and its text goes. Only the hint must never go, so it
-//! then continues the line of another caption.
+//! then continues the line of another caption, or takes any free place. It names its own index.
 use super::backoff::{SIGN_RADIUS, class_of, sign_area, sign_place};
-use super::captions::min_x;
+use super::captions::{anywhere, min_x};
 use super::placed::Placed;
 use super::strip::row_above_cells;
 use crate::geometry::{Point, Rect};
@@ -66,7 +66,7 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed, captions: &[&Caption]) {
         let places = letter.map_or(in_column, |at| vec![at]);
         let Some(text) = site.text_at(canvas, placed, caption, &places) else {
             if matches!(caption.anchor, Anchor::Hint(_)) {
-                crowded_hint = Some(caption);
+                crowded_hint = Some((caption, site.x));
             }
             continue;
         };
@@ -82,9 +82,9 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed, captions: &[&Caption]) {
         }
         canvas.add(group);
     }
-    if let Some(hint) = crowded_hint
-        && let Some(text) = text_after(canvas, hint, &written)
-    {
+    let Some((hint, x)) = crowded_hint else { return };
+    let in_lane = || anywhere(canvas, placed, &hint.beside, Font::BOLD, (min_x(placed), x));
+    if let Some(text) = text_after(canvas, hint, &written).or_else(in_lane) {
         canvas.add(group(Role::Caption, hint).text(ink_of(hint.tone), text));
     }
 }
