@@ -324,7 +324,7 @@ impl Step {
 
     /// Returns the term of an entry in a node's log, or of the last one that it has compacted.
     pub(super) fn term_at(&self, id: NodeId, index: Index) -> Option<Term> {
-        let (compacted, term) = self.node(id).log.snapshot;
+        let (compacted, term) = self.nodes.iter().find(|it| it.id == id)?.log.snapshot;
         self.cluster.entry(id, index).map(|it| it.term).or((compacted == index).then_some(term))
     }
 
