@@ -93,7 +93,7 @@ fn moment(store: &Store) -> Moment<'_> {
     }
 }
 
-/// A picture that stands still needs no room for earlier steps. One that sums up steps draws them.
+/// A static picture needs no room for earlier steps. A summary of several steps draws them.
 fn earlier(store: &Store, is_summary: bool) -> Earlier {
     let is_still =
         is_at_card(store) || store.shown_question().is_some() || store.screen().is_first_visit();
