@@ -49,6 +49,8 @@ pub struct BadPeriod {
 pub(super) enum Cause {
     Slow(Slowness),
     Client(NodeId, Trouble),
+    /// The client's node does not follow the leader yet.
+    Uninformed(NodeId, Trouble, Obstacle),
     /// The leadership transfer to this node.
     Transfer(NodeId),
     /// The time of its start tells two blockages apart that are otherwise the same.
@@ -85,6 +87,22 @@ pub(super) enum Trouble {
     StaleLeader,
     Leaderless,
     NotForwarding,
+}
+
+/// What keeps a node from following the leader.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Obstacle {
+    /// The leader's messages are slow to reach it.
+    Slow(Vec<SlowPart>),
+    /// The first campaign after the leader's term, which has moved the node on too.
+    Campaign { candidate: NodeId, position: usize },
+}
+
+impl Cause {
+    /// Returns whether the leader's next message ends it, with nothing in its way.
+    fn is_passing(&self) -> bool {
+        matches!(self, Cause::Client(_, Trouble::StaleLeader | Trouble::Leaderless))
+    }
 }
 
 impl BadPeriod {

@@ -48,13 +48,15 @@ impl YoungWrite {
         }
     }
 
-    /// Of several causes, it returns one whose period goes on, or else the longest.
+    /// Of several causes, it returns its doom, one whose period goes on, or else the longest. A
+    /// passing one comes last.
     fn into_cause(self, periods: &BadPeriods) -> Cause {
         let rank = |(cause, ms): &(Cause, u64)| {
-            (periods.continued_by(cause, self.attempt.sent_ms).is_some(), *ms)
+            let goes_on = periods.continued_by(cause, self.attempt.sent_ms).is_some();
+            (!cause.is_passing(), self.doom.as_ref() == Some(cause), goes_on, *ms)
         };
-        let main = self.shares.into_iter().max_by_key(rank).map(|(cause, _)| cause);
-        self.doom.or(main).unwrap_or(Cause::Unclear)
+        let causes = self.shares.into_iter().chain(self.doom.clone().map(|cause| (cause, 0)));
+        causes.max_by_key(rank).map_or(Cause::Unclear, |(cause, _)| cause)
     }
 }
 
@@ -109,7 +111,11 @@ impl PeriodFinder {
                 && request.is_steady_write()
             {
                 let attempt = Attempt { request, node, sent_ms: step.lab.now_ms(), entry: None };
-                let (shares, doom, leaderless) = Default::default();
+                // The write can be lost before the next sample.
+                let status = Status::of(step.lab);
+                let moment = Moment::new(step, &status, self.outages.cause.as_ref(), &self.losses);
+                let shares = Vec::from_iter(moment.blockage_of(attempt).map(|cause| (cause, 0)));
+                let (doom, leaderless) = Default::default();
                 self.young.push(YoungWrite { id, attempt, shares, doom, leaderless });
             }
         }
@@ -129,7 +135,7 @@ impl PeriodFinder {
     /// Notes why the young write at some place is certain to fail, unless that is known.
     fn doom(&mut self, place: usize, step: &Step, loss: Option<Loss>) {
         let (write, status) = (&mut self.young[place], Status::of(step.lab));
-        let moment = Moment::new(&status, self.outages.cause.as_ref(), &self.losses);
+        let moment = Moment::new(step, &status, self.outages.cause.as_ref(), &self.losses);
         write.doom = write.doom.take().or_else(|| moment.doom_of(write.attempt, loss));
         if let Some(Loss::ForwardingLost { to, .. }) = loss {
             write.leaderless.forwarded_to = Some(to);
@@ -183,7 +189,7 @@ impl PeriodFinder {
         self.next_sample_ms = until_ms.next_multiple_of(SAMPLE_MS);
 
         let (status, outage) = (Status::of(step.lab), self.outages.cause.as_ref());
-        let moment = Moment::new(&status, outage, &self.losses);
+        let moment = Moment::new(step, &status, outage, &self.losses);
         let has_late_vote = matches!(outage, Some(Cause::NoLeader(_))) && status.has_late_vote();
         self.laggards.read(&moment, happenings);
         for write in self.young.iter_mut().filter(|it| it.doom.is_none()) {

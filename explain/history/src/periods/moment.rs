@@ -1,7 +1,8 @@
 //! Finds the condition that holds up a steady write at one moment.
 
-use super::{Cause, Trouble};
+use super::{Cause, Obstacle, Trouble};
 use crate::operation::Loss;
+use crate::replay::Step;
 use cluster::input::RequestId;
 use cluster::view::NodeView;
 use litemap::LiteMap;
@@ -10,6 +11,7 @@ use status::faults::Link;
 use status::slowness::{SLOW_MS, SlownessFinder};
 use status::wait::{Awaited, Wait};
 use status::{DropCause, Status, is_member, is_responsive};
+use timeline::journal::{Fact, Note, Topic};
 
 /// A steady write that has no response yet.
 #[derive(Clone, Copy)]
@@ -23,6 +25,7 @@ pub(super) struct Attempt {
 
 /// The cluster at one moment.
 pub(super) struct Moment<'a> {
+    step: &'a Step<'a>,
     pub status: &'a Status<'a>,
     outage: Option<&'a Cause>,
     /// There is none during an outage.
@@ -32,12 +35,13 @@ pub(super) struct Moment<'a> {
 impl<'a> Moment<'a> {
     /// `losses` has the time at which each link has last lost a message.
     pub(super) fn new(
+        step: &'a Step<'a>,
         status: &'a Status<'a>,
         outage: Option<&'a Cause>,
         losses: &'a LiteMap<Link, u64>,
     ) -> Self {
         let slowness = if outage.is_none() { SlownessFinder::new(status, losses) } else { None };
-        Moment { status, outage, slowness }
+        Moment { step, status, outage, slowness }
     }
 
     /// Returns `None` if nothing unusual holds up the write.
@@ -70,6 +74,11 @@ impl<'a> Moment<'a> {
         slowness.of_write(Some(client), wait.as_ref(), write.sent_ms).map(Cause::Slow)
     }
 
+    /// Returns what keeps a write from a leader that can commit.
+    pub(super) fn blockage_of(&self, write: Attempt) -> Option<Cause> {
+        self.route(write).err()?
+    }
+
     /// Returns why a write fails. It has no `loss` if only its client's node has crashed.
     pub(super) fn doom_of(&self, write: Attempt, loss: Option<Loss>) -> Option<Cause> {
         let (slowness, client) = match self.route(write) {
@@ -100,7 +109,11 @@ impl<'a> Moment<'a> {
             return Err(self.outage.cloned());
         };
         let leader = slowness.leader;
-        let trouble = if !is_member(client.id, leader) {
+        // A node can apply its removal before a leader whose disk is slow.
+        let has_left = client.log.applied > leader.log.applied
+            && !status::voters(client).contains(&client.id)
+            && !client.config.learners.contains(&client.id);
+        let trouble = if has_left || !is_member(client.id, leader) {
             Trouble::Removed
         } else if !is_responsive(client) {
             if client.up { Trouble::Paused } else { Trouble::Down }
@@ -113,7 +126,30 @@ impl<'a> Moment<'a> {
         } else {
             return Ok((slowness, client));
         };
-        Err(Some(Cause::Client(client.id, trouble)))
+        let cause = Cause::Client(client.id, trouble);
+        let obstacle = cause.is_passing().then(|| self.obstacle(slowness, client)).flatten();
+        Err(Some(obstacle.map_or(cause, |it| Cause::Uninformed(client.id, trouble, it))))
+    }
+
+    /// Returns `None` if the node will soon hear from the leader, as after a restart.
+    fn obstacle(&self, slowness: &SlownessFinder, node: &NodeView) -> Option<Obstacle> {
+        let led_term = slowness.leader.term;
+        if node.term <= led_term {
+            let parts = slowness.of_news(node);
+            return (!parts.is_empty()).then_some(Obstacle::Slow(parts));
+        }
+        let first_campaign = |candidate: NodeId| {
+            let term = |note: &Note| match note.fact {
+                Fact::Campaigned { term, is_pre_vote: false, .. } => Some((note.position, term)),
+                _ => None,
+            };
+            let notes = self.step.journal.until(Topic::Election(candidate), self.step.position);
+            let later = notes.filter_map(term).take_while(|(_, term)| *term > led_term);
+            later.last().map(|(position, _)| (position, candidate))
+        };
+        let nodes = self.status.node_ids_where(&|_| true);
+        let (position, candidate) = nodes.into_iter().filter_map(first_campaign).min()?;
+        Some(Obstacle::Campaign { candidate, position })
     }
 
     fn has_entry(&self, node: &NodeView, entry: EntryId) -> bool {

@@ -1,6 +1,6 @@
 //! Words a bad period: its times, its harm and its cause.
 
-use super::{BadPeriod, Cause, Departure, Leaderless, Trouble};
+use super::{BadPeriod, Cause, Departure, Leaderless, Obstacle, Trouble};
 use crate::reasons::why_stepped_down;
 use i18n::keys::{self, Key};
 use i18n::rich_text::{self, RichText};
@@ -61,7 +61,9 @@ impl BadPeriod {
             }
             Cause::Blocked(Blockage::Removed(node), _) => (keys::PERIOD_LABEL_REMOVED, node),
             Cause::Blocked(ref blockage, _) => return clauses(speaker, blockage.faults()),
-            Cause::Client(node, _) => (keys::PERIOD_LABEL_CLIENT, node),
+            Cause::Client(node, _) | Cause::Uninformed(node, ..) => {
+                (keys::PERIOD_LABEL_CLIENT, node)
+            }
             Cause::Transfer(node) => (keys::PERIOD_LABEL_TRANSFER, node),
             Cause::NoLeader(Some(Departure { leader, end: RoleEnd::LeaderCrashed, .. })) => {
                 (keys::PERIOD_LABEL_CRASH, leader)
@@ -99,6 +101,9 @@ impl Cause {
                 sentences
             }
             Cause::Client(node, trouble) => vec![say(sentence_of(trouble), NONE, &[node], &[])],
+            Cause::Uninformed(node, trouble, ref obstacle) => {
+                vec![say(sentence_of(trouble), NONE, &[node], &[]), obstacle.sentence(speaker)]
+            }
             Cause::Transfer(node) => vec![say(keys::PERIOD_TRANSFER, NONE, &[node], &[])],
             Cause::Blocked(ref blockage, _) => {
                 let (sentence, leader) = match *blockage {
@@ -111,6 +116,17 @@ impl Cause {
             Cause::NoLeader(Some(departure)) => departure.sentences(speaker),
             Cause::NoLeader(None) => vec![speaker.recall(keys::PERIOD_NO_LEADER, &[])],
             Cause::Unclear => Vec::new(),
+        }
+    }
+}
+
+impl Obstacle {
+    fn sentence(&self, speaker: &Speaker) -> RichText {
+        match *self {
+            Obstacle::Slow(ref parts) => waits_for(speaker, parts, keys::PERIOD_NEWS_WAITS, 1),
+            Obstacle::Campaign { candidate, position } => {
+                speaker.recall(keys::PERIOD_CAMPAIGN, typed_args![node = candidate, position])
+            }
         }
     }
 }

@@ -53,10 +53,8 @@ impl<'a> SlownessFinder<'a> {
         since_ms: u64,
     ) -> Option<Slowness> {
         let of_node = |node: &NodeView| self.of_node(node, wait, since_ms);
-        let is_async = self.leader.host.is_async();
-        let own_disk = if is_async { Delay::default() } else { self.disk(self.leader) };
         let of_client = client.map(|it| self.at_client(it, of_node(it))).unwrap_or_default();
-        let delay = Delay::of_path(&[own_disk, of_client, self.of_quorum(&of_node)]);
+        let delay = Delay::of_path(&[self.own_disk(), of_client, self.of_quorum(&of_node)]);
         (2 * delay.ms >= ENOUGH_MS).then_some(delay.slowness)
     }
 
@@ -70,6 +68,17 @@ impl<'a> SlownessFinder<'a> {
     pub fn of_follower(&self, node: &NodeView, wait: &Wait, since_ms: u64) -> Vec<SlowPart> {
         let delay = self.of_node(node, Some(wait), since_ms);
         if delay.ms < ENOUGH_MS { Vec::new() } else { delay.slowness.parts }
+    }
+
+    /// Returns the parts that keep the leader's next message from being handled by a node.
+    pub fn of_news(&self, node: &NodeView) -> Vec<SlowPart> {
+        let delay = Delay::of_path(&[self.own_disk(), self.of_node(node, None, 0)]);
+        if delay.ms < ENOUGH_MS { Vec::new() } else { delay.slowness.parts }
+    }
+
+    /// Returns the delay of the leader's disk, if its Ready loop waits for it.
+    fn own_disk(&self) -> Delay {
+        if self.leader.host.is_async() { Delay::default() } else { self.disk(self.leader) }
     }
 
     /// Adds to the delay of the client's node that the client needs it.

@@ -236,7 +236,7 @@ fn check(seed: u64) -> usize {
     for (number, (_, row)) in periods.iter().enumerate() {
         let cause = row.reason.as_deref().unwrap_or_default();
         // Such a period points to a row, whose reason has its own oracle.
-        if cause.contains(" stepped down") {
+        if cause.contains(" stepped down") || cause.contains(" started an election") {
             continue;
         }
         let write =
@@ -282,7 +282,8 @@ fn check(seed: u64) -> usize {
 
 #[test]
 fn the_faults_that_a_period_names_reproduce_it_and_no_fewer_do() {
-    let counts = sweep::map(sweep::seeds(200).chain([289, 329, 368, 979]), check);
+    let counts =
+        sweep::map(sweep::seeds(200).chain([148, 289, 329, 368, 502, 878, 979, 999, 1084]), check);
     let periods: usize = counts.iter().sum();
     println!("{periods} periods in {} runs", counts.len());
     assert!(2 * periods > counts.len(), "only {periods} periods");

@@ -40,12 +40,23 @@ pub(super) const RULES: Rules = &[
     ("The client’s node, {n}, is cut off from the leader", |s| s.is_client() && s.was_with_leader(|it, leader| {
         !it.delivers(leader.id, s.node(0)) || !it.delivers(s.node(0), leader.id)
     })),
-    ("The client’s node, {n}, is not a member", |s| s.is_client() && s.was_with_leader(|_, leader| !is_member(s.node(0), leader))),
+    ("The client’s node, {n}, is not a member", |s| s.is_client() && s.was_with_leader(|it, leader| {
+        let own = it.node(s.node(0));
+        !is_member(own.id, leader) || own.log.applied > leader.log.applied && !is_member(own.id, own)
+    })),
     ("The client’s node, {n}, still acts as the leader of a earlier term", |s| {
         s.is_client() && s.was_with_leader(|it, leader| it.leads(s.node(0)) && it.node(s.node(0)).term < leader.term)
     }),
     ("The client’s node, {n}, does not know the leader", |s| {
         s.is_client() && s.was_with_leader(|it, leader| it.node(s.node(0)).lead != leader.id)
+    }),
+    ("The leader’s message to it waits for {t}", |s| s.has_waits()),
+    ("{n} started a election at step {#}, for a later term than the leader’s", |s| {
+        let (id, step) = (s.node(0), &s.run.steps[s.numbers[0] as usize]);
+        let term = step.node(id).term;
+        step.node(id).role == Candidate
+            && s.run.steps[s.numbers[0] as usize - 1].node(id).term < term
+            && s.was_with_leader(|_, leader| leader.term < term)
     }),
     ("The client’s node, {n}, does not forward proposal", |s| s.is_client() && s.now().cluster.config().disable_proposal_forwarding),
 
