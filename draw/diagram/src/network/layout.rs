@@ -216,7 +216,8 @@ impl Ring {
     fn touches(&self, node: Point, area: Rect) -> bool {
         let dx = node.x - node.x.clamp(area.x, area.right());
         let dy = node.y - node.y.clamp(area.y, area.bottom());
-        dx * dx + dy * dy < self.reach() * self.reach()
+        // A learner is a square, whose corners can reach beyond the timer.
+        dx * dx + dy * dy < self.reach() * self.reach() || dx.abs().max(dy.abs()) < self.radius
     }
 
     /// Returns whether an area is within the drawing, and clear of the nodes and of `taken`.
