@@ -8,6 +8,8 @@ use timeline::{Flight, MessageOutcome, Timeline};
 
 /// Maximum number of messages in the gutter, because more would be illegible.
 pub(crate) const MAX_MESSAGES: usize = 80;
+/// In the drawing of the network, more messages would only hide each other.
+pub(crate) const MAX_IN_NETWORK: usize = 400;
 
 /// What the diagrams know about the network, apart from the messages in flight.
 #[derive(Clone, Debug, Default)]
@@ -42,7 +44,7 @@ impl Traffic {
         let config = lab.config().filter(|config| config.clock);
         let now_ms = config.map(|_| lab.now_ms());
         let mean_delay_ms = config.map_or(0, |config| mean(config.delay_ms));
-        let losses = run.chronicle().losses_until(position).take(MAX_MESSAGES);
+        let losses = run.chronicle().losses_until(position).take(MAX_IN_NETWORK);
         let losses = losses.map_while(|loss| {
             let at_ms = run.summary_at(loss.position).at_ms;
             let is_recent =

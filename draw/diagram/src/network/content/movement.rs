@@ -6,6 +6,7 @@ use crate::content::style::RoleStyle;
 use crate::content::transit::most_important;
 use crate::context::Context;
 use crate::context::timer::Timer;
+use crate::context::traffic::MAX_IN_NETWORK;
 use crate::context::traffic::MessageState;
 use crate::context::traffic::Schedule;
 use crate::context::traffic::Traffic;
@@ -16,9 +17,6 @@ use cluster::view::NodeView;
 use i18n::Locale;
 use raft_core::{MessageType, NodeId};
 use timeline::Timeline;
-
-/// More messages would only hide each other. Heartbeats are left out first.
-const MAX_MESSAGES: usize = 400;
 
 /// The messages and the timers at one step.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -60,7 +58,7 @@ impl Movement {
         let (heartbeats, others): (Vec<_>, Vec<_>) =
             messages.iter().partition(|it| it.kind.is_heartbeat());
         let mut drawn = [others, heartbeats].concat();
-        drawn.truncate(MAX_MESSAGES);
+        drawn.truncate(MAX_IN_NETWORK);
         let transits = traffic.transits(&drawn);
         let has_timer = |node: &&NodeView| layers.has(Layer::Election) && !node.is_learner;
         Movement {
@@ -85,7 +83,7 @@ impl Movement {
             probe: run.probe,
             shows_commands: context.shows(Layer::Commands),
         };
-        let mut transits = most_important(context, MAX_MESSAGES);
+        let mut transits = most_important(context, MAX_IN_NETWORK);
         transits.retain(|it| it.is_narrated || it.state != MessageState::Delivered);
         let flight = |transit: &Transit| {
             let mut flight = Flight::new(transit, &run.traffic, &writer);
