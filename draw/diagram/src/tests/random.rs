@@ -196,8 +196,10 @@ fn check_hint(run: &Timeline, request: &Request, vm: &DiagramVm) -> usize {
             words.starts_with(name) && words.contains(&format!(" {hint}"))
         }
     };
-    let captions = vm.lane(follower).all(Role::Caption);
-    assert!(captions.map(Group::words).any(is_hint), "{}", describe(vm.lane(follower)));
+    let lane = vm.lane(follower);
+    // A thin line has the hint in the place of its `Match`.
+    let texts = lane.all(Role::Caption).chain(lane.all(Role::Progress));
+    assert!(texts.map(Group::words).any(is_hint), "{}", describe(lane));
     1
 }
 

@@ -13,7 +13,7 @@ use causes::evidence::{self, BackoffPart, Rejection, Repair};
 use cluster::event::LogEvent;
 use cluster::view::{MessageView, NodeView};
 use i18n::{args, keys};
-use raft_core::{EntryId, Index, MessageType, ProgressState};
+use raft_core::{EntryId, Index, MessageType, NodeId, ProgressState};
 
 /// The checks in a follower's log, and the moves of `Next` that they have caused.
 #[derive(Default)]
@@ -305,20 +305,25 @@ fn compares_repairs(context: &Context) -> bool {
 /// Returns the hint of a rejection that `node` has just issued, that is in its outbox or in flight,
 /// or that the leader has just handled.
 fn present_hint(context: &Context, node: &NodeView) -> Option<EntryId> {
-    let in_step = context.run.log_events().rev().find_map(|event| match *event {
-        LogEvent::AppRejected { follower, hint, hint_term, .. }
-        | LogEvent::RejectHandled { follower, hint, hint_term, stale: false, .. }
-            if follower == node.id =>
-        {
-            Some(EntryId { index: hint, term: hint_term })
-        }
-        _ => None,
-    });
     let is_rejection = |message: &&MessageView| {
         message.from == node.id && message.kind == MessageType::MsgAppResp && message.reject
     };
     let pending = node.host.outbox.iter().chain(&context.run.messages).rfind(is_rejection);
-    in_step.or(pending.map(|it| EntryId { index: it.reject_hint, term: it.log_term }))
+    hint_in_step(context, node.id)
+        .or(pending.map(|it| EntryId { index: it.reject_hint, term: it.log_term }))
+}
+
+/// Returns the last hint of a follower that this step has sent or handled.
+pub(super) fn hint_in_step(context: &Context, node: NodeId) -> Option<EntryId> {
+    context.run.log_events().rev().find_map(|event| match *event {
+        LogEvent::AppRejected { follower, hint, hint_term, .. }
+        | LogEvent::RejectHandled { follower, hint, hint_term, stale: false, .. }
+            if follower == node =>
+        {
+            Some(EntryId { index: hint, term: hint_term })
+        }
+        _ => None,
+    })
 }
 
 /// Returns where the caption of a hint points: at the hinted entry, even if that is now deleted,

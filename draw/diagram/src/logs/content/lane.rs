@@ -163,7 +163,7 @@ pub(crate) struct Thin {
     /// The role, followed by the status and an outdated term, in ever shorter versions.
     pub wordings: Vec<String>,
     /// The leader's `Match` for these nodes, if another lane has a strip to compare it with or
-    /// the headline can be about them. After a rejection it is their `Next`.
+    /// the headline can be about them. After a rejection it is their `Next` or their hint.
     pub matched: Option<String>,
     /// Whether this step has changed that `Match`.
     pub is_match_lit: bool,

@@ -1,5 +1,6 @@
 //! The thin lines of the nodes that a picture is not about. Adjacent nodes in the same state share
 //! one line.
+use super::backoff::hint_in_step;
 use super::lane::{Lane, Thin};
 use crate::content::labels;
 use crate::content::labels::caret_names;
@@ -8,6 +9,7 @@ use crate::content::side::Panel;
 use crate::content::style::RoleStyle;
 use crate::context::Context;
 use crate::context::run::progress_of;
+use causes::evidence::BackoffPart;
 use cluster::event::LogEvent;
 use cluster::view::NodeView;
 use i18n::keys;
@@ -160,6 +162,8 @@ fn thin_line(context: &Context, lane: Lane, others: Vec<Lane>, has_strip: bool) 
     let mut is_match_lit = is_narrated && lit_word(2).is_some();
     if let Some(next) = lit_word(3).filter(|_| !is_match_lit && has_backed_off(context, &lane)) {
         (matched, is_match_lit) = (Some(next.text.clone()), true);
+    } else if is_in_repair && let Some(hint) = hint_of_step(context, &lane) {
+        (matched, is_match_lit) = (Some(hint), true);
     }
     let thin =
         Thin { name, wordings, matched, is_match_lit, opens: !has_fixed_lanes(context), others };
@@ -170,6 +174,13 @@ fn thin_line(context: &Context, lane: Lane, others: Vec<Lane>, has_strip: bool) 
 fn has_backed_off(context: &Context, lane: &Lane) -> bool {
     let is_own = |event: &LogEvent| matches!(event, LogEvent::RejectHandled { follower, .. } if *follower == lane.node);
     context.rules.is_focused && context.run.log_events().any(is_own)
+}
+
+/// Returns the shortest wording of the hint that this step has sent or handled.
+fn hint_of_step(context: &Context, lane: &Lane) -> Option<String> {
+    hint_in_step(context, lane.node)?;
+    let caption = lane.captions.iter().find(|it| it.part == Some(BackoffPart::Hint))?;
+    caption.beside.last().cloned()
 }
 
 /// Removes a lane's strip, backoff, deleted entries, captions and tint.
