@@ -49,6 +49,8 @@ export interface Options {
   diagram?: 'logs' | 'storage' | 'backoff' | 'network';
   /** The nodes that the diagram draws in full, such as `1,3`. */
   'focus-nodes'?: string;
+  /** The layers that the diagram leaves out, such as `applied,ready`. */
+  hide?: string;
   /** Shows only a figure of these steps, such as `'40..55'`. With `call` or `diagram: 'backoff'`, it needs no range. */
   figure?: string | boolean;
   /** The caption of a figure, as plain text. */

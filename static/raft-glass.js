@@ -12,10 +12,10 @@ for (const [family, file] of [['Raftglass Sans', 'inter'], ['Raftglass Mono', 'j
 }
 /** Attributes that are passed to the page as options. */
 export const NAMES = ['lesson', 'path', 'scenario', 'src', 'link', 'mark', 'step', 'seed', 'nodes', 'probe', 'depth', 'panes',
-  'controls', 'theme', 'locale', 'autoplay', 'speed', 'readonly', 'tab', 'call', 'field', 'diagram', 'focus-nodes', 'predict', 'question', 'practice', 'v', 'attempt', 'answers', 'state', 'slide',
+  'controls', 'theme', 'locale', 'autoplay', 'speed', 'readonly', 'tab', 'call', 'field', 'diagram', 'focus-nodes', 'hide', 'predict', 'question', 'practice', 'v', 'attempt', 'answers', 'state', 'slide',
   'figure', 'caption'];
 /** Attributes that select the run: `load` replaces all of them. */
-const RUN_ATTRIBUTES = ['lesson', 'path', 'scenario', 'src', 'link', 'mark', 'step', 'seed', 'nodes', 'probe', 'call', 'field', 'diagram', 'focus-nodes',
+const RUN_ATTRIBUTES = ['lesson', 'path', 'scenario', 'src', 'link', 'mark', 'step', 'seed', 'nodes', 'probe', 'call', 'field', 'diagram', 'focus-nodes', 'hide',
   'predict', 'question', 'practice', 'v', 'attempt', 'answers', 'state', 'slide', 'figure', 'caption'];
 const CALLS = ['play', 'pause', 'step', 'back', 'seek', 'input', 'state', 'link', 'export'];
 /** Distance from the viewport at which an element starts to load. */

@@ -216,9 +216,7 @@ impl Component for App {
             Msg::Key(_) if self.store.view.presentation.black_screen => {
                 self.apply(ctx, View::ToggleBlackScreen)
             }
-            Msg::Dispatch(action) | Msg::Key(action) => {
-                self.apply_with(ctx, action, Store::reduce_from_user)
-            }
+            Msg::Dispatch(action) | Msg::Key(action) => self.apply_with(ctx, action, Store::act),
             Msg::AnimationFrame(_) if self.store.background_work().is_some() => {
                 self.work_for_a_frame(ctx)
             }

@@ -10,5 +10,5 @@ use crate::request::Request;
 use content::ProbesContext;
 
 pub(crate) fn draw(request: &Request) -> DiagramVm {
-    marks::draw(&ProbesContext::new(request), request.size)
+    marks::draw(&ProbesContext::new(request), &request.look, request.size)
 }

@@ -12,11 +12,13 @@ pub(crate) mod variables;
 
 use crate::content::style::RoleStyle;
 use crate::demand::rules::Rules;
+use crate::request::composition::Composition;
 use crate::request::details::Details;
 use crate::request::disclosure::Disclosure;
 use crate::request::highlights::Highlights;
 use crate::request::inspected::{Inspected, Target};
-use crate::request::look::{Layer, Look};
+use crate::request::layers::Layer;
+use crate::request::look::Look;
 use crate::request::moment::Moment;
 use crate::request::narrated::Narrated;
 use crate::request::network::{NetworkChoices, NetworkShare};
@@ -51,7 +53,6 @@ pub struct Context<'a> {
     pub(crate) network: &'a NetworkChoices,
     pub(crate) policy: Policy,
     pub(crate) rules: Rules,
-    pub(crate) hides_earlier_leader: bool,
     /// The message that leads to the decision in the picture.
     pub(crate) deciding_message: Option<u64>,
     /// What the call in the picture changes.
@@ -91,7 +92,6 @@ impl<'a> Context<'a> {
             network: &request.network,
             policy,
             rules,
-            hides_earlier_leader: request.hides_earlier_leader(),
             deciding_message,
             call: changes,
             variables: call.and_then(|it| Variables::new(it.calls, it.reach, it.state)),
@@ -100,7 +100,35 @@ impl<'a> Context<'a> {
     }
 
     pub(crate) fn shows(&self, layer: Layer) -> bool {
-        !self.look.hidden.has(layer)
+        self.look.shows(layer)
+    }
+
+    /// Returns whether the user has switched a layer off, so that it has no marks and no room.
+    pub(crate) fn hides(&self, layer: Layer) -> bool {
+        self.look.hidden.has(layer)
+    }
+
+    pub(crate) fn composition(&self) -> Option<&Composition> {
+        match &self.room.fit {
+            Fit::Composed(composition) => Some(composition),
+            _ => None,
+        }
+    }
+
+    /// Returns `false` if the lanes have a composition in which a layer has had no place.
+    pub(crate) fn may_place(&self, layer: Layer) -> bool {
+        self.composition().is_none_or(|it| it.placed.has(layer))
+    }
+
+    /// Returns whether the gutter has every message, and not only the narrated one. From the back
+    /// of a room, the messages of free play could not be told apart.
+    pub(crate) fn has_every_message(&self) -> bool {
+        let is_projected_play = self.audience == Audience::Room
+            && self.room.fit == Fit::Steady
+            && self.room.reserved.is_none();
+        self.network.share == NetworkShare::Nothing
+            && !is_projected_play
+            && self.may_place(Layer::Traffic)
     }
 
     pub(crate) fn is_anchored(&self) -> bool {

@@ -3,6 +3,8 @@ pub(crate) mod boundaries;
 pub(crate) mod index_set;
 pub(crate) mod rules;
 
+use crate::request::composition::Composition;
+use crate::request::layers::Layers;
 use boundaries::Boundaries;
 use index_set::IndexSet;
 use raft_core::{Index, NodeId};
@@ -21,6 +23,10 @@ pub struct Demand {
     pub(crate) is_etcd: bool,
     /// Whether a lane has four values, and not the two of the Paper view.
     pub(crate) has_etcd_values: bool,
+    /// Whether the lanes have room for `Storage`, `unstable`, `committed` and `applied`.
+    pub(crate) values: [bool; 4],
+    /// The layers that need no room, because the user has hidden them.
+    pub(crate) hidden: Layers,
     /// Whether the lanes share all the height of the pane.
     pub(crate) fills_height: bool,
     /// From top to bottom.
@@ -40,6 +46,7 @@ pub struct Demand {
     /// Whether to reduce the scale if the picture would otherwise lose its wide lanes, its side
     /// panel or the commands in its cells.
     pub(crate) keeps_side: bool,
+    pub(crate) composition: Option<Composition>,
     /// If the picture has thin lines, the demand of the same picture with full lanes instead.
     pub(crate) with_full_lanes: Option<Rc<Demand>>,
 }
@@ -109,6 +116,8 @@ pub(crate) struct CellDemand {
     pub are_low: bool,
     /// Whether every arrangement with commands in its cells comes before those without.
     pub prefer_commands: bool,
+    /// The cells widen until this many fill the room of the logs.
+    pub fill_with: Option<Index>,
 }
 
 /// What a log repair needs, from its first probe to its end.
@@ -181,6 +190,11 @@ impl Demand {
         self.with_full_lanes.as_deref().unwrap_or(self)
     }
 
+    /// Returns whether the user has hidden all values, so that the lanes are little more than logs.
+    pub(crate) fn is_bare(&self) -> bool {
+        self.values == [false; 4]
+    }
+
     pub(crate) fn has_few_lanes(&self) -> bool {
         self.lanes.len() <= FEW_LANES
     }
@@ -238,6 +252,7 @@ impl Demand {
             log,
             repair: None,
             history_rows: None,
+            cells: CellDemand { fill_with: None, ..self.cells },
             ..self.clone()
         }
     }

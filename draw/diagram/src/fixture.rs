@@ -9,7 +9,9 @@ pub mod reading;
 #[cfg(test)]
 pub(crate) use long_logs::{long_logs, long_logs_context};
 
+use crate::request::layers::Layers;
 use cluster::input::{Input, NodeInput};
+use cluster::prng::Prng;
 use raft_core::{NodeId, ProbeStrategy};
 use script::{self, OpenOptions, library};
 use timeline::Timeline;
@@ -62,4 +64,10 @@ pub(crate) fn step_until_event(
         }
     }
     panic!("no such event in 2,000 steps");
+}
+
+/// Returns some of the `layers`. Some results have few of them, and some nearly all.
+pub fn random_layers(rng: &mut Prng, layers: Layers) -> Layers {
+    let tenths = [2, 5, 9][rng.below(3) as usize];
+    layers.iter().filter(|_| rng.below(10) < tenths).collect()
 }

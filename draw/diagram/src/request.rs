@@ -1,9 +1,11 @@
 //! The input of every picture. It is plain data, and says what to draw but not for whom.
 pub mod backoff;
+pub mod composition;
 pub mod details;
 pub mod disclosure;
 pub mod highlights;
 pub mod inspected;
+pub mod layers;
 pub mod look;
 pub mod moment;
 pub mod narrated;
@@ -14,7 +16,7 @@ pub mod subject;
 
 use crate::geometry::PaneSize;
 use backoff::BackoffChoices;
-use causes::evidence::{Count, Evidence, Kind, Outcome, Query};
+use causes::evidence::{Evidence, Query};
 use cluster::event::{Event, NetworkEvent};
 use details::Details;
 use disclosure::Disclosure;
@@ -135,14 +137,5 @@ impl<'a> Request<'a> {
             network: self.network,
             backoff: None,
         }
-    }
-
-    /// Returns whether an open election keeps the earlier leader out of the picture.
-    pub fn hides_earlier_leader(&self) -> bool {
-        let is_open_election =
-            |count: &Count| count.decision.kind() == Kind::Votes && count.outcome == Outcome::Open;
-        self.details.hides_progress_in_election
-            && self.narrated.is_leading
-            && self.evidence.counts.iter().any(is_open_election)
     }
 }

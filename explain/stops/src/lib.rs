@@ -11,10 +11,12 @@ mod narrated_key_step;
 mod news;
 mod outline;
 mod passage;
+mod shown;
 mod stop;
 mod transcript;
 
 pub use narrated_key_step::completes_split_vote;
 pub use outline::{Outline, Stops};
+pub use shown::Shown;
 pub use stop::{Episode, Importance, Routine, Stop};
 pub use transcript::{Line, Transcript};

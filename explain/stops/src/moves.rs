@@ -1,5 +1,6 @@
 //! Finds the moves of the markers that a view draws.
 
+use crate::shown::Shown;
 use cluster::Cluster;
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::HostStage;
@@ -8,7 +9,7 @@ use narration::{Move, Stage};
 use raft_core::{Entry, Index, NodeId};
 
 /// Returns the moves in a step. A node that has crashed in it has none.
-pub(crate) fn of_step(cluster: &Cluster, events: &[Event], depth: Depth) -> Vec<Move> {
+pub(crate) fn of_step(cluster: &Cluster, events: &[Event], shown: Shown) -> Vec<Move> {
     let mut moves = Vec::new();
     let mut add = |stage, node, (first, last)| {
         if first <= last && cluster.raft(node).is_some() {
@@ -24,8 +25,10 @@ pub(crate) fn of_step(cluster: &Cluster, events: &[Event], depth: Depth) -> Vec<
                 add(Stage::Committed, node, (from + 1, to));
             }
             Event::Node(NodeEvent::StageDone { node, stage, ref work }) => {
-                match (depth, stage, work.entries) {
-                    (Depth::Paper, HostStage::WalSync, Some(it)) => add(Stage::Persisted, node, it),
+                match (shown.depth, stage, work.entries) {
+                    (depth, HostStage::WalSync, Some(it)) if depth == Depth::Paper || shown.wal => {
+                        add(Stage::Persisted, node, it)
+                    }
                     (Depth::Paper, HostStage::Apply, Some(it)) => add(Stage::Executed, node, it),
                     (Depth::Etcd, HostStage::StorageAppend, Some(it)) => {
                         add(Stage::Stored, node, it)

@@ -3,6 +3,7 @@
 
 use crate::episode;
 use crate::moves::{has_write, is_write};
+use crate::shown::Shown;
 use crate::stop::Episode::{self, Election, Fault, Repair, Writes};
 use crate::stop::Importance::{self, Detail, Important, Notable, Outcome};
 use crate::stop::Routine;
@@ -19,6 +20,9 @@ use raft_core::{EntryId, Index, NodeId, ProgressState};
 use sentences::properties::{Importance as Stated, Row};
 use timeline::Timeline;
 use timeline::journal::{Fact, Topic};
+
+/// The headlines that only count the votes of an election that is still open.
+const VOTE_COUNTS: [Key; 2] = [keys::TOLD_COUNTS, keys::TOLD_PRE_COUNTS];
 
 /// Why a step is a stop. Of several reasons, the greatest counts.
 pub(crate) type News = (Importance, Episode);
@@ -92,7 +96,7 @@ impl Told {
     }
 
     /// Weighs an event that is a stop of its own, whatever its headline is.
-    pub(crate) fn of_event(&mut self, run: &Timeline, event: &Event, depth: Depth) -> Option<News> {
+    pub(crate) fn of_event(&mut self, run: &Timeline, event: &Event, shown: Shown) -> Option<News> {
         Some(match *event {
             Event::Machine(_) | Event::Lab(LabEvent::Violated { .. }) => (Important, Fault),
             Event::Network(NetworkEvent::Lost { ref message, reason }) => {
@@ -142,7 +146,7 @@ impl Told {
             Event::Log(LogEvent::ProgressChanged { follower, ref before, ref after, .. })
                 if before.state != after.state =>
             {
-                let of_state = self.of_new_state(follower, before.state, after.state, depth);
+                let of_state = self.of_new_state(follower, before.state, after.state, shown);
                 self.of_repair(run, follower).or(of_state)?
             }
             Event::Log(LogEvent::Resumed { leader, follower })
@@ -160,7 +164,7 @@ impl Told {
         follower: NodeId,
         before: ProgressState,
         after: ProgressState,
-        depth: Depth,
+        shown: Shown,
     ) -> Option<News> {
         use ProgressState::{Probe, Replicate, Snapshot};
         if after == Snapshot {
@@ -169,11 +173,12 @@ impl Told {
         // A new leader moves every follower to Replicate.
         let is_usual = (before, after) == (Probe, Replicate);
         let ends_repair = after == Replicate && self.items.contains(&Item::Backoff(follower));
-        let is_news = ends_repair || depth == Depth::Etcd && !is_usual;
+        let is_news = ends_repair || shown.depth == Depth::Etcd && !is_usual;
         let is_about_snapshot = [before, after].contains(&Snapshot)
             || ends_repair && self.items.contains(&Item::Snapshot(follower));
         let is_notable = is_about_snapshot && !self.echoes.contains(&follower);
-        is_news.then_some((if is_notable { Notable } else { Detail }, Repair(follower)))
+        (is_news && (shown.progress || is_notable))
+            .then_some((if is_notable { Notable } else { Detail }, Repair(follower)))
     }
 
     /// Weighs the loss of a single message. A cut link or a crashed node loses all of them.
@@ -218,11 +223,15 @@ impl Told {
         &mut self,
         run: &Timeline,
         headline: &NotableHeadline,
+        shown: Shown,
     ) -> Option<News> {
         let row = Row::of(headline.key());
         let importance = match row.importance {
             Stated::Minor => return None,
             _ if repeats_count(run, headline.key()) => return None,
+            _ if !shown.counts && VOTE_COUNTS.contains(&headline.key()) => return None,
+            Stated::Sending if !shown.messages => return None,
+            Stated::OnQuorum if !shown.counts => return None,
             Stated::Sending | Stated::OnQuorum if !has_write_after(run, 0) => return None,
             Stated::Sending | Stated::OnQuorum if !has_write_after(run, self.earlier) => {
                 self.of_recurring(run, headline, Detail, None)?
@@ -292,8 +301,7 @@ impl Told {
 /// the vote. The voter's decision has been told already.
 pub(crate) fn repeats_count(run: &Timeline, headline: Key) -> bool {
     let is_grant = |event: &Event| matches!(event, Event::Network(NetworkEvent::Delivered { message }) if !message.reject);
-    [keys::TOLD_COUNTS, keys::TOLD_PRE_COUNTS].contains(&headline)
-        && !run.events().iter().any(is_grant)
+    VOTE_COUNTS.contains(&headline) && !run.events().iter().any(is_grant)
 }
 
 /// Returns whether a leader's move is the result of a write. For a client's, that is the response.

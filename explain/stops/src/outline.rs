@@ -1,9 +1,9 @@
-//! The outline of a run: its stops in one view.
+//! The outline of a run: its stops beside one picture.
 
 use crate::passage::{Passage, start_of};
+use crate::shown::Shown;
 use crate::stop::{Episode, Importance, Stop};
 use narration::RunVersion;
-use narration::format::Depth;
 use std::ops::RangeInclusive;
 use timeline::Timeline;
 use timeline::journal::Topic;
@@ -20,28 +20,28 @@ const IDLE_STEP_MS: u64 = 100;
 
 /// Finds the stops of one run and its branches. It looks past the recorded steps on a copy.
 ///
-/// Its results depend only on the run and the view. What it stores only saves replays.
+/// Its results depend only on the run and on what is shown. What it stores only saves replays.
 #[derive(Default)]
 pub struct Outline {
-    version: Option<RunVersion>,
+    version: Option<(RunVersion, Shown)>,
     /// The last one was used last.
     passages: Vec<Passage>,
 }
 
-/// An [`Outline`] together with its run and its view.
+/// An [`Outline`] together with its run and what is shown.
 pub struct Stops<'a> {
     passages: &'a mut Vec<Passage>,
     run: &'a Timeline,
-    depth: Depth,
+    shown: Shown,
 }
 
 impl Outline {
-    pub fn of<'a>(&'a mut self, run: &'a Timeline, depth: Depth) -> Stops<'a> {
-        let version = Some(RunVersion::of(run, depth));
+    pub fn of<'a>(&'a mut self, run: &'a Timeline, shown: Shown) -> Stops<'a> {
+        let version = Some((RunVersion::of(run, shown.depth), shown));
         if self.version != version {
             *self = Outline { version, passages: Vec::new() };
         }
-        Stops { passages: &mut self.passages, run, depth }
+        Stops { passages: &mut self.passages, run, shown }
     }
 }
 
@@ -198,7 +198,7 @@ impl Stops<'_> {
             let start = start_of(self.run, position);
             let passage = match self.passages.iter().position(|it| it.start == start) {
                 Some(at) => self.passages.remove(at),
-                None => Passage::new(self.copy_at(start)?, self.depth),
+                None => Passage::new(self.copy_at(start)?, self.shown),
             };
             if self.passages.len() == MAX_PASSAGES {
                 self.passages.remove(0);

@@ -7,6 +7,7 @@ use crate::activity::Activity;
 use crate::load;
 use crate::moves::{self, has_write};
 use crate::news::{News, Told, is_result};
+use crate::shown::Shown;
 use crate::stop::{Episode, Importance, Stop};
 use cluster::event::{ClientEvent, Event, LogEvent, NodeEvent};
 use cluster::input::Input;
@@ -42,7 +43,7 @@ struct Series {
 
 pub(crate) struct Passage {
     pub start: usize,
-    depth: Depth,
+    shown: Shown,
     /// A copy of the run at the last step that has been read.
     pub cursor: Timeline,
     is_finished: bool,
@@ -71,12 +72,12 @@ fn is_action(run: &Timeline, position: usize) -> bool {
 
 impl Passage {
     /// Starts with the step that has led to the position of `cursor`.
-    pub(crate) fn new(cursor: Timeline, depth: Depth) -> Self {
+    pub(crate) fn new(cursor: Timeline, shown: Shown) -> Self {
         let (stops, open, series, told, activity) = Default::default();
         let start = cursor.position();
         let mut passage = Passage {
             start,
-            depth,
+            shown,
             cursor,
             is_finished: false,
             stops,
@@ -193,8 +194,8 @@ impl Passage {
 
     /// Makes the step a stop or a part of one. Returns whether its narration is about an event.
     fn read_events(&mut self) -> bool {
-        let (run, depth) = (&self.cursor, self.depth);
-        let mut headlines = headlines(run, depth);
+        let (run, shown) = (&self.cursor, self.shown);
+        let mut headlines = headlines(run, shown.depth);
         let has_headline = !headlines.is_empty();
         if run.lab().is_interactive() {
             let stages = [Stage::Appended, Stage::Persisted, Stage::Committed];
@@ -202,8 +203,9 @@ impl Passage {
                 .retain(|it| stages.iter().all(|stage| !stage.headlines().contains(&it.key())));
         }
         let of_events =
-            run.events().iter().filter_map(|it| self.told.of_event(run, it, depth)).max();
-        let of_headlines = headlines.iter().filter_map(|it| self.told.of_headline(run, it)).max();
+            run.events().iter().filter_map(|it| self.told.of_event(run, it, shown)).max();
+        let of_headlines =
+            headlines.iter().filter_map(|it| self.told.of_headline(run, it, shown)).max();
         let sets_clock = matches!(run.last_input(), Some(Input::SetClock { .. }));
         let of_action = (is_action(run, run.position()) && !sets_clock && !has_headline)
             .then_some((Importance::Notable, Episode::Fault));
@@ -269,12 +271,14 @@ impl Passage {
         let Some(cluster) = run.lab().cluster() else {
             return false;
         };
-        let all = moves::of_step(cluster, run.events(), self.depth);
-        let mut weighed = Vec::new();
+        let all = moves::of_step(cluster, run.events(), self.shown);
+        let (mut weighed, mut has_hidden) = (Vec::new(), false);
         for &it in &all {
             let is_leader = cluster.role(it.node) == Some(StateType::Leader);
             let commits = is_leader && it.stage == Stage::Committed;
-            if has_write(cluster, it.node, it.entries) {
+            if !commits && !self.shown.has(it.stage) {
+                has_hidden |= has_write(cluster, it.node, it.entries);
+            } else if has_write(cluster, it.node, it.entries) {
                 weighed.push((it, commits, self.told.of_move(run, it, is_leader)));
             } else if commits {
                 weighed.push((it, commits, Some((Importance::Outcome, Episode::Election))));
@@ -298,13 +302,17 @@ impl Passage {
         for &(it, commits, _) in &weighed {
             self.sum_up_move(it, commits);
         }
-        !weighed.is_empty()
+        has_hidden || !weighed.is_empty()
     }
 
     /// Sums up that a leader `commits` entries, or that ordinary writes are stored or applied. That
     /// implies the other stages.
     fn sum_up_move(&mut self, it: Move, commits: bool) {
-        let is_implied = matches!(it.stage, Stage::Appended | Stage::Stable | Stage::Committed);
+        let is_implied = match it.stage {
+            Stage::Appended | Stage::Stable | Stage::Committed => true,
+            Stage::Persisted => self.shown.depth == Depth::Etcd,
+            Stage::Stored | Stage::Executed | Stage::Applied => false,
+        };
         if commits || !is_implied && self.told.is_ordinary() {
             let is_outcome = is_result(&self.cursor, it) && !self.told.is_earlier(it);
             let importance = if is_outcome { Importance::Outcome } else { Importance::Detail };

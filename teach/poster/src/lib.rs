@@ -6,8 +6,8 @@
 mod tests;
 
 use bilingual::html::xml_text;
-use diagram::request::look::Layer;
-use diagram::request::look::Layers;
+use diagram::request::layers::Layer;
+use diagram::request::layers::Layers;
 use diagram::request::look::Look;
 use diagram::request::room::{Fit, Room};
 use diagram::{Marks, PaneSize, Request, Still};
@@ -51,7 +51,7 @@ pub fn draw(run: &Timeline, view: Depth, hidden: &[&str]) -> String {
 
 fn logs(run: &Timeline, locale: Locale, view: Depth, hidden: Layers) -> Marks {
     let room = Room { fit: Fit::Natural, prefers_commands: true, ..Room::default() };
-    let look = Look { hidden, ..Look::of_logs(view) };
+    let look = Look { withheld: hidden, ..Look::of_logs(view) };
     diagram::draw(&Request { locale, room, ..Request::new(run, look, PANE) })
 }
 

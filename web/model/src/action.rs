@@ -27,6 +27,7 @@ use cluster::input::Input;
 use cluster::view::HostStage;
 use diagram::Point;
 use diagram::meaning::Named;
+use diagram::request::layers::Layer;
 pub use diagram::request::selection::Hover;
 use raft_core::ProbeStrategy;
 use std::ops::RangeInclusive;
@@ -146,6 +147,11 @@ pub enum Select {
     Expand(RangeInclusive<u64>),
     /// Chooses the diagram of the main pane.
     Diagram(Diagram),
+    /// Shows a layer of the diagram if the flag is set, or else hides it.
+    Layer(Layer, bool),
+    /// Hides the layers that the current write, election or repair does not need.
+    OnlySubject,
+    EveryLayer,
     /// Adds this node to the diagram's focus, or removes it.
     ToggleFocus(u64),
     /// The same for the selected node.
@@ -260,6 +266,8 @@ pub enum Why {
     Row(usize),
     /// Seeks to a stop on a message's route, and opens its source.
     Stop(Stop),
+    /// Shows or hides the chain of causes with its code.
+    ToggleChain,
     /// Shows more causes.
     More,
     /// Continues the search for causes, which runs in short slices.

@@ -295,7 +295,9 @@ pub fn is_applicable(store: &Store, action: &Action) -> bool {
             return offers.study.has_show_of_hands;
         }
         Action::View(View::ToggleNetwork) => {
-            let has_tabs = offers.page.tabs != Tabs::Never || offers.page.has_start_page;
+            let has_tabs = offers.page.tabs != Tabs::Never
+                || offers.page.has_start_page
+                || offers.page.is_demonstrating;
             return offers.page.presented_network.is_some() || has_tabs;
         }
         _ => {}

@@ -6,6 +6,7 @@
 #![allow(missing_docs, reason = "a name that explains itself needs no comment")]
 #![forbid(unsafe_code)]
 
+mod acting;
 pub mod action;
 pub mod assets;
 pub mod i18n;

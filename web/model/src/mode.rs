@@ -110,6 +110,8 @@ pub struct Mode<'a> {
     /// Whether the run is a simulated cluster, as opposed to a trace or an etcd test script.
     pub is_simulated: bool,
     pub has_tall_timeline: bool,
+    /// Whether an action of the start page is being shown, and the user has only watched so far.
+    pub is_demonstrating: bool,
     /// The panels that the solution of the open goal needs. An embed has a button for each.
     pub goal_panels: PanelSet,
 }

@@ -218,14 +218,14 @@ impl Store {
             && !self.playback.is_playing()
             && !self
                 .run
-                .with_outline(self.screen().depth(), |it| it.has_read_before(self.position()))
+                .with_outline(self.screen().shown(), |it| it.has_read_before(self.position()))
     }
 
     /// Does a short piece of the work that the next step back would otherwise do. It changes
     /// nothing that is shown.
     pub fn prepare_step_back(&self) {
-        let depth = self.screen().depth();
-        self.run.with_outline(depth, |it| it.read_before(self.position(), STEPS_PER_PREPARATION));
+        let shown = self.screen().shown();
+        self.run.with_outline(shown, |it| it.read_before(self.position(), STEPS_PER_PREPARATION));
     }
 
     /// Returns the action that loads the stored lectures into the store, if they have changed.

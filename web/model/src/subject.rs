@@ -3,9 +3,9 @@
 mod tests;
 
 use course::lesson::{Block, Inline};
+pub use diagram::request::layers::Layer;
+pub use diagram::request::layers::Layers;
 pub use diagram::request::look::Diagram;
-pub use diagram::request::look::Layer;
-pub use diagram::request::look::Layers;
 use diagram::request::subject::MESSAGE_FIELDS;
 pub use diagram::request::subject::Subject;
 

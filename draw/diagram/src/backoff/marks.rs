@@ -17,6 +17,7 @@ use crate::marks::canvas::Canvas;
 use crate::marks::drawing::AnimationTiming;
 use crate::marks::mark::{Group, Role, Text, ink};
 use crate::marks::symbol::Symbol;
+use crate::request::look::Look;
 use font::Font;
 use i18n::{args, keys};
 use raft_core::NodeId;
@@ -36,7 +37,7 @@ struct Placed<'a> {
     palette: Palette,
 }
 
-pub(crate) fn draw(context: &ProbesContext, size: PaneSize) -> DiagramVm {
+pub(crate) fn draw(context: &ProbesContext, look: &Look, size: PaneSize) -> DiagramVm {
     let layout = &ProbesLayout::new(size);
     let (mut lanes, mut spans) = (Vec::new(), Vec::new());
     let ruler = match &context.shown {
@@ -51,6 +52,8 @@ pub(crate) fn draw(context: &ProbesContext, size: PaneSize) -> DiagramVm {
     };
     let height = lanes.iter().map(|lane| lane.drawing.height).sum();
     DiagramVm {
+        look: look.clone(),
+        composition: None,
         arrangement: Arrangement {
             lane: if layout.is_wide { LaneForm::Low } else { LaneForm::Narrow },
             cell: CellSize::Small,

@@ -4,7 +4,7 @@ use super::labels;
 use super::style::Tone;
 use crate::context::Context;
 use crate::request::inspected::Target;
-use crate::request::look::Layer;
+use crate::request::layers::Layer;
 use cluster::event::{ClientEvent, Event};
 use cluster::input::{ReadMode, Request};
 use cluster::kv::Reply;

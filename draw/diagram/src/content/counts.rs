@@ -2,7 +2,7 @@
 use super::labels;
 use super::style::Tone;
 use crate::context::Context;
-use crate::request::look::Layer;
+use crate::request::layers::Layer;
 use causes::evidence::{Count, Decision, Half, Kind, Outcome, Part, VoterSet};
 use i18n::{Key, args, keys};
 use raft_core::{ConfChangeType, ConfState, NodeId};

@@ -3,6 +3,7 @@ use super::labels;
 use crate::context::Context;
 use crate::context::entry_source::EntrySource;
 use crate::demand::index_set::Span;
+use crate::request::layers::Layer;
 use causes::first_where;
 use causes::why::{Variable, Watch};
 use cluster::view::{Durability, EntryView, NodeView};
@@ -37,6 +38,7 @@ pub(crate) struct Entry {
 /// Returns the entries of a node's log within `span`.
 pub(crate) fn in_log(context: &Context, node: NodeId, (first, last): Span) -> Vec<Entry> {
     let offset = context.run.node(node).map_or(0, |it| it.log.unstable_offset);
+    let is_marked = !context.hides(Layer::Unstable);
     let entry = |view: &EntryView| {
         let is_in_unstable = context.is_etcd_view() && view.index >= offset;
         let state = match view.durability {
@@ -48,9 +50,9 @@ pub(crate) fn in_log(context: &Context, node: NodeId, (first, last): Span) -> Ve
         let (index, term, value) = (view.index, view.term, describe(context, node, view));
         let args = args![node, index, term, value, state = context.text(state)];
         Entry {
-            is_hatched: is_in_unstable || view.durability == Durability::Unstable,
-            is_synced: view.durability == Durability::Stored,
-            is_still_unstable: is_in_unstable && view.durability == Durability::Stored,
+            is_hatched: is_marked && (is_in_unstable || view.durability == Durability::Unstable),
+            is_synced: !is_marked || view.durability == Durability::Stored,
+            is_still_unstable: is_marked && is_in_unstable && view.durability == Durability::Stored,
             watch: context.watch(node, Variable::Entry(index)),
             title: context.fill(keys::PICTURE_CELL_TITLE, args),
             ..Entry::plain(context, node, view)

@@ -7,7 +7,7 @@ use super::values::Value;
 use crate::context::Context;
 use crate::request::highlights::Highlight;
 use crate::request::inspected::Target;
-use crate::request::look::Layer;
+use crate::request::layers::Layer;
 use causes::evidence::Decision;
 use causes::why::Variable;
 use cluster::event::{Event, MachineEvent, NodeEvent};

@@ -8,7 +8,7 @@ use crate::context::run::progress_of;
 use crate::context::traffic::MessageState;
 use crate::context::traffic::Transit;
 use crate::request::inspected::Target;
-use crate::request::look::Layer;
+use crate::request::layers::Layer;
 use causes::evidence::Effect;
 use cluster::event::{Event, LossReason, NetworkEvent};
 use cluster::view::{MessageView, NodeView};

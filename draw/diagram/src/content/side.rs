@@ -3,7 +3,7 @@ use super::counts::{self, CountColumn};
 use super::labels;
 use crate::context::Context;
 use crate::request::inspected::Target;
-use crate::request::look::Layer;
+use crate::request::layers::Layer;
 use crate::request::network::NetworkShare;
 use causes::evidence::{Count, Decision, Kind, Outcome, Timer, Timers};
 use cluster::event::LogEvent;
@@ -28,6 +28,14 @@ pub(crate) enum Panel {
 }
 
 impl Panel {
+    pub(crate) fn layer(&self) -> Layer {
+        match self {
+            Panel::Counts(_) => Layer::Voters,
+            Panel::Timers(_) => Layer::Election,
+            Panel::Machines(_) => Layer::StateMachine,
+        }
+    }
+
     pub(crate) fn column_count(&self) -> usize {
         self.counts().len().max(1)
     }
@@ -49,7 +57,9 @@ pub(crate) fn panels(context: &Context) -> Vec<Panel> {
     let mut panels = Vec::from_iter(counts::panels(context).into_iter().map(Panel::Counts));
     if context.leaves_elections_to_network() {
         panels.retain(|panel| !counts::are_votes(panel.counts()));
-    } else if let Some(timers) = &evidence.timers {
+    } else if let Some(timers) =
+        evidence.timers.as_ref().filter(|_| !context.hides(Layer::Election))
+    {
         let rank = |wanted: fn(Kind) -> bool| evidence.kinds.iter().position(|kind| wanted(*kind));
         let is_first = rank(|kind| kind == Kind::Timers) < rank(Kind::has_columns);
         let at = if is_first { 0 } else { panels.len() };

@@ -1,7 +1,7 @@
 //! Chooses the messages that a picture shows.
 use crate::context::Context;
 use crate::context::traffic::{MAX_MESSAGES, MessageState, Transit, in_flight, lost};
-use crate::request::look::Layer;
+use crate::request::layers::Layer;
 use causes::evidence::{Delivery, Effect};
 use cluster::event::{Event, NetworkEvent};
 use cluster::view::MessageView;
@@ -19,6 +19,9 @@ pub fn transits<'m>(context: &'m Context) -> Vec<Transit<'m>> {
 
 /// Returns at most `limit` messages to draw, most important first.
 pub(crate) fn most_important<'m>(context: &'m Context, limit: usize) -> Vec<Transit<'m>> {
+    if context.hides(Layer::Traffic) {
+        return Vec::new();
+    }
     let mut transits = Vec::from_iter(context.run.events.iter().filter_map(|event| match event {
         Event::Network(NetworkEvent::Delivered { message } | NetworkEvent::Queued { message }) => {
             Some(Transit::still(message, MessageState::Delivered, 0.5))

@@ -6,7 +6,7 @@ use super::meaning::{Meaning, Named};
 use crate::context::Context;
 use crate::demand::index_set::Span;
 use crate::request::inspected::Target;
-use crate::request::look::Layer;
+use crate::request::layers::Layer;
 use causes::why::{Variable, Watch};
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{HostStage, NodeView, StorageView};
@@ -88,7 +88,8 @@ impl Values {
         let with_causes = |variable| Value::with_causes(context, node.id, variable);
         let without_causes = |meaning| Value::without_causes(context, node.id, meaning);
         let mut values = Values::default();
-        if depth == Depth::Etcd {
+        let [has_storage, has_unstable, ..] = slots_with_room(context);
+        if has_storage {
             let storage = context.run.storage(node);
             let (text, details) = storage_text(context, node, &storage);
             values.details[0] = details;
@@ -97,16 +98,18 @@ impl Values {
             if storage.first <= storage.last {
                 values.shelf = Some((storage.first, storage.last));
             }
-            if node.up {
-                let (text, details) = unstable_text(context, node);
-                values.details[1] = details;
-                let place = without_causes(Meaning::Unstable);
-                values.words[1] = Some(value(text, Target::Unstable, changes.unstable, place));
-            }
+        }
+        if has_unstable && node.up {
+            let (text, details) = unstable_text(context, node);
+            values.details[1] = details;
+            let place = without_causes(Meaning::Unstable);
+            values.words[1] = Some(value(text, Target::Unstable, changes.unstable, place));
         }
         let [committed, applied] = index_names(depth);
-        // etcd persists the commit index, but in the paper it is lost in a crash.
-        if context.shows(Layer::Committed) && (node.up || depth == Depth::Etcd) {
+        // etcd persists the commit index, but in the paper it is lost in a crash. The words that
+        // say so need the place of `applied`.
+        let is_on_disk = depth == Depth::Etcd && !context.hides(Layer::Applied);
+        if context.shows(Layer::Committed) && (node.up || is_on_disk) {
             let (text, variable) = (format!("{committed} {}", log.committed), Variable::Committed);
             values.words[2] =
                 Some(value(text, Target::Committed, changes.committed, with_causes(variable)));
@@ -176,6 +179,17 @@ pub(crate) fn has_etcd_values(context: &Context) -> bool {
     let mut named = context.highlights.named.0.iter();
     named.any(|(_, it)| matches!(it, Target::Storage | Target::Unstable))
         || context.run.nodes.iter().any(|node| context.is_opened(node))
+}
+
+/// Returns for each of the four values whether the lanes have room for it. An opened lane needs
+/// `Storage` and `unstable` as the names of its rows.
+pub(crate) fn slots_with_room(context: &Context) -> [bool; 4] {
+    let has_marker = |layer| {
+        let has_rows = || context.run.nodes.iter().any(|node| context.is_opened(node));
+        has_etcd_values(context) && (!context.hides(layer) || has_rows())
+    };
+    let [committed, applied] = [Layer::Committed, Layer::Applied].map(|it| !context.hides(it));
+    [has_marker(Layer::Storage), has_marker(Layer::Unstable), committed, applied]
 }
 
 /// Returns the short text for `Storage`, which always fits, and any longer alternatives.

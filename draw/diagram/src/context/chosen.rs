@@ -1,6 +1,7 @@
 //! The nodes that the focus chooses, or that the Storage diagram chooses without a focus.
 use super::Context;
-use crate::request::look::{Diagram, Layer};
+use crate::request::layers::Layer;
+use crate::request::look::Diagram;
 use cluster::view::NodeView;
 use narration::running_nodes_by_term;
 use raft_core::{NodeId, StateType};

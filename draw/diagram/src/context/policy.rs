@@ -17,6 +17,7 @@ pub(crate) enum Policy {
     Repair,
     Anchored,
     Tight,
+    Composed,
     Natural,
     Storage,
 }
@@ -31,7 +32,7 @@ impl Policy {
             && run.nodes.first().is_some_and(|node| run.has_rows(node, look.depth));
         let is_natural = policy == Policy::Natural;
         let rules = Rules {
-            is_tight: is_natural || policy == Policy::Tight,
+            is_tight: matches!(policy, Policy::Natural | Policy::Tight | Policy::Composed),
             keeps_own_size: is_natural,
             shares_columns: is_natural,
             labels_moves: is_natural,
@@ -47,7 +48,8 @@ impl Policy {
             is_focused,
             is_storage,
         };
-        (if is_storage && !is_natural { Policy::Storage } else { policy }, rules)
+        let is_given = is_natural || policy == Policy::Composed;
+        (if is_storage && !is_given { Policy::Storage } else { policy }, rules)
     }
 
     fn of_fit(request: &Request, run: &RunContext, is_focused: bool) -> Policy {
@@ -60,6 +62,7 @@ impl Policy {
         match request.room.fit {
             Fit::Natural => Policy::Natural,
             Fit::Tight => Policy::Tight,
+            Fit::Composed(_) => Policy::Composed,
             _ if run.recent.is_under_load => Policy::SteadyWrites,
             Fit::Anchored(_) => Policy::Anchored,
             Fit::Steady if run.recent.scope.is_some() && may_hold_repair => Policy::Repair,

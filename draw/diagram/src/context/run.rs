@@ -5,6 +5,7 @@ use super::sides::without_quorum;
 use super::timer::Timer;
 use super::traffic::Traffic;
 use crate::request::Request;
+use crate::request::layers::Layer;
 use crate::request::moment::{Call, Moment};
 use causes::evidence::{Delivery, Evidence, Repair, Struck, deliveries};
 use cluster::ClusterConfig;
@@ -19,6 +20,7 @@ use narration::format::Depth;
 use narration::running_nodes_by_term;
 use raft_core::{Index, NodeId, ProbeStrategy, StateType, Term};
 use sorting::SortWithKey;
+use std::borrow::Cow;
 use timeline::Timeline;
 use timeline::lab::Lab;
 
@@ -109,7 +111,7 @@ pub struct RunContext<'a> {
     /// The bounds of each log before the last step, if that step changed them without an event.
     pub logs_before: Vec<(NodeId, LogView)>,
     /// The earlier events that the subject needs.
-    pub evidence: &'a Evidence,
+    pub evidence: Cow<'a, Evidence>,
     /// The messages that were delivered in the last step, with their effects.
     pub deliveries: Vec<Delivery>,
     pub probe: ProbeStrategy,
@@ -143,7 +145,7 @@ impl<'a> RunContext<'a> {
             impairments: Impairments::of(lab),
             events,
             logs_before: Vec::new(),
-            evidence: &request.evidence,
+            evidence: Cow::Borrowed(&request.evidence),
             deliveries: Vec::new(),
             probe: lab.probe(),
             election_tick: lab.config().map_or(0, |config| config.election_tick),
@@ -154,6 +156,11 @@ impl<'a> RunContext<'a> {
             recent: Recent::new(run, request.earlier),
         };
         context.add_moment(run, &request.moment);
+        if !request.look.shows(Layer::Evidence) {
+            let evidence = context.evidence.to_mut();
+            (evidence.repairs, evidence.struck) = Default::default();
+            (context.recent.repairs, context.recent.struck) = Default::default();
+        }
         context
     }
 

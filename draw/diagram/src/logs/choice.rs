@@ -26,7 +26,7 @@ pub(crate) fn best<'a>(context: &'a Context<'a>, size: PaneSize) -> Candidate<'a
     let chooser = Chooser { context, size, stretch: Stretch::new(pane, &room.same_scale) };
     match context.policy {
         Policy::GrowingLogs => chooser.of_growing_logs(),
-        Policy::SteadyWrites => chooser.laid_out(chooser.usual()),
+        Policy::SteadyWrites | Policy::Composed => chooser.laid_out(chooser.usual()),
         Policy::Repair => chooser.of_repair(context.repair_scope().expect("a repair has a scope")),
         Policy::Anchored => chooser.anchored(),
         Policy::Tight => chooser.tight(),
@@ -147,7 +147,7 @@ impl<'a> Chooser<'a> {
         let picture = Picture::new(self.context, Bystanders::Thin);
         let demand = Demand::with_alternative(&picture);
         let reserved = self.context.room.reserved.as_ref().unwrap_or(&demand);
-        if self.stretch.takes_full_lanes(reserved) {
+        if self.context.composition().is_none() && self.stretch.takes_full_lanes(reserved) {
             with_demand(Picture::new(self.context, Bystanders::Full))
         } else {
             (picture, demand)

@@ -113,6 +113,7 @@ impl Layout {
         let mut layout =
             Layout::first_that_fits(reserved, room).with_further_panels(reserved, room);
         let ends = (layout.words.log_x, layout.side_x());
+        layout.widen_cells(reserved);
         let logs = LogRoom { demand, arrangement: layout.arrangement, ends };
         // So far the folds have been split only at a card's boundaries. In free play the boundaries
         // change with every message, so they are applied only now, when they cannot move a lane.
@@ -164,7 +165,8 @@ impl Layout {
             let first = first.max(demand.log.compacted + 1);
             first > last || settled.iter().any(|run| run.0 <= first && last <= run.1)
         };
-        !self.scrolls && self.columns.folds().iter().all(is_settled)
+        let is_chosen = demand.composition.is_some();
+        !self.scrolls && (is_chosen || self.columns.folds().iter().all(is_settled))
     }
 
     fn first_that_fits(demand: &Demand, room: Room) -> Self {

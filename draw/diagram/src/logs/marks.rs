@@ -21,14 +21,18 @@ mod thin;
 pub(crate) mod traffic;
 mod variables;
 
+use super::content::lane::Lane;
 use super::content::picture::Picture;
 use super::content::screen_reader;
 use super::layout::Layout;
 use super::vm::DiagramVm;
+use crate::content::side::Panel;
 use crate::geometry::{Point, Rect};
 use crate::marks::canvas::Canvas;
 use crate::marks::drawing::AnimationTiming;
 use crate::marks::mark::{Group, Role};
+use crate::request::composition::Composition;
+use crate::request::layers::Layer;
 use std::rc::Rc;
 
 /// The width of one stroke of the zigzag line between two sides of a partition, and its height.
@@ -54,7 +58,9 @@ pub(crate) fn draw(picture: &Picture, layout: &Layout) -> DiagramVm {
     }
 
     let lanes = canvases.into_iter().enumerate();
-    DiagramVm {
+    let mut vm = DiagramVm {
+        composition: None,
+        look: picture.choices().clone(),
         arrangement: layout.arrangement,
         scale: layout.scale,
         legend_link: ruler::legend_link(picture, layout),
@@ -73,6 +79,29 @@ pub(crate) fn draw(picture: &Picture, layout: &Layout) -> DiagramVm {
         subjects: picture.subjects.clone(),
         timing: AnimationTiming::default(),
         network: None,
+    };
+    vm.composition = Some(composition(picture, layout, &vm));
+    vm
+}
+
+fn composition(picture: &Picture, layout: &Layout, vm: &DiagramVm) -> Composition {
+    let drawings = vm.lanes.iter().map(|lane| &lane.drawing).chain([&*vm.ruler]);
+    let has = |role| drawings.clone().flat_map(|it| &it.groups).any(|group| group.role == role);
+    let places = [
+        (Layer::Commands, layout.columns.cell.size.has_command()),
+        (Layer::Evidence, layout.arrangement.has_deleted_row),
+        (Layer::Ready, has(Role::Ready)),
+        (Layer::Clients, has(Role::Client)),
+        (Layer::Traffic, picture.has_every_message()),
+        // Without a side panel, a count can be a line of text.
+        (Layer::Voters, has(Role::Result)),
+    ];
+    let placed = places.into_iter().filter_map(|(layer, is_placed)| is_placed.then_some(layer));
+    let thin = picture.lanes.iter().filter(|lane| lane.thin.is_some()).flat_map(Lane::members);
+    Composition {
+        thin: thin.map(|lane| lane.node).collect(),
+        folds: layout.columns.folds().to_vec(),
+        placed: placed.chain(picture.panels_in(layout.sides).iter().map(Panel::layer)).collect(),
     }
 }
 

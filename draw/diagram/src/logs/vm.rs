@@ -7,12 +7,17 @@ use crate::geometry::scale::Scale;
 use crate::geometry::{Point, Rect};
 use crate::marks::drawing::{AnimationTiming, Drawing};
 use crate::network::marks::NetworkVm;
+use crate::request::composition::Composition;
+use crate::request::look::Look;
 use raft_core::NodeId;
 use std::rc::Rc;
 
 /// From top to bottom, the pane has the ruler, the lanes and the history.
 #[derive(Clone, Debug, PartialEq)]
 pub struct DiagramVm {
+    pub look: Look,
+    /// The Backoff diagram has none, because it has the same rows and entries in every pane.
+    pub composition: Option<Composition>,
     /// The arrangement that the layout has chosen.
     pub arrangement: Arrangement,
     pub scale: Scale,

@@ -24,8 +24,6 @@ pub struct Details {
     pub ignores_full_window: bool,
     /// Whether a summary leaves out heartbeats while the clock is stopped.
     pub hides_still_heartbeats: bool,
-    /// Whether to leave out the `Progress` of an earlier leader while an election is open.
-    pub hides_progress_in_election: bool,
     /// Whether the etcd view has only the paper's two values, unless `Storage` or `unstable` is
     /// named.
     pub keeps_paper_values: bool,

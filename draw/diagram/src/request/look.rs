@@ -1,4 +1,5 @@
 //! What the user or an author has chosen to see.
+use super::layers::{Layer, Layers};
 use narration::format::Depth;
 use raft_core::NodeId;
 
@@ -9,98 +10,22 @@ pub struct Look {
     pub depth: Depth,
     /// The nodes to which the diagram is limited. Without any, the diagram chooses its own.
     pub focus: Vec<NodeId>,
+    /// The layers that the user has switched off. They give up their room.
     pub hidden: Layers,
+    /// The layers that are left out for now, as by a lesson that has yet to introduce them. They
+    /// keep their room, so that nothing moves when they appear.
+    pub withheld: Layers,
 }
 
 impl Look {
     /// Returns the look of the logs in a view, with all nodes and all layers.
     pub fn of_logs(depth: Depth) -> Self {
-        Look { diagram: Diagram::Logs, depth, focus: Vec::new(), hidden: Layers::default() }
-    }
-}
-
-/// A part of the diagram, or a control beside it, that can be hidden.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Layer {
-    Committed,
-    Applied,
-    StateMachine,
-    /// The count of votes or acknowledgements. A card can also ask for one kind of count directly.
-    Voters,
-    /// The running election timers.
-    Election,
-    /// The strips with the leader's `Progress`.
-    Progress,
-    /// The Ready line, with the work that a node's application has left to do.
-    Ready,
-    /// The three rows of a node: `unstable`, `Storage` and the WAL.
-    Storage,
-    Clients,
-    /// The messages, apart from the one that a card labels.
-    Traffic,
-    Timeline,
-    Legend,
-    /// The controls for the playback speed and the step size.
-    Pace,
-    SequenceDiagram,
-    /// The commands in the cells of a card.
-    Commands,
-    /// The drawing of the network on a card. Unlike the others, it is hidden until a card shows it.
-    Network,
-}
-
-impl Layer {
-    /// Returns the layer that a word of the script command `look` names.
-    pub fn from_word(word: &str) -> Option<Self> {
-        Some(match word {
-            "committed" => Layer::Committed,
-            "applied" => Layer::Applied,
-            "state-machine" => Layer::StateMachine,
-            "voters" => Layer::Voters,
-            "election" => Layer::Election,
-            "progress" => Layer::Progress,
-            "ready" => Layer::Ready,
-            "storage" => Layer::Storage,
-            "clients" => Layer::Clients,
-            "traffic" => Layer::Traffic,
-            "timeline" => Layer::Timeline,
-            "legend" => Layer::Legend,
-            "pace" => Layer::Pace,
-            "sequence-diagram" => Layer::SequenceDiagram,
-            "commands" => Layer::Commands,
-            "network" => Layer::Network,
-            _ => return None,
-        })
-    }
-}
-
-/// A set of layers.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Layers(u16);
-
-impl Layers {
-    pub const ALL: Self = Layers(u16::MAX);
-
-    pub fn has(self, layer: Layer) -> bool {
-        self.0 & 1 << layer as u16 != 0
+        let (focus, hidden, withheld) = Default::default();
+        Look { diagram: Diagram::Logs, depth, focus, hidden, withheld }
     }
 
-    pub fn insert(&mut self, layer: Layer) {
-        self.0 |= 1 << layer as u16;
-    }
-
-    pub fn union(self, other: Layers) -> Self {
-        Layers(self.0 | other.0)
-    }
-
-    pub fn without(self, other: Layers) -> Self {
-        Layers(self.0 & !other.0)
-    }
-}
-
-impl FromIterator<Layer> for Layers {
-    fn from_iter<I: IntoIterator<Item = Layer>>(layers: I) -> Self {
-        Layers(layers.into_iter().fold(0, |bits, layer| bits | 1 << layer as u16))
+    pub fn shows(&self, layer: Layer) -> bool {
+        !self.hidden.union(self.withheld).has(layer)
     }
 }
 
@@ -126,6 +51,31 @@ impl Diagram {
             Self::Storage => "storage",
             Self::Backoff => "backoff",
             Self::Network => "network",
+        }
+    }
+
+    /// Returns the layers that a user can switch in this diagram. The rows of Storage are the
+    /// diagram itself.
+    pub fn layers(self, depth: Depth) -> Layers {
+        use Layer::*;
+        let of_lanes = Layers::of([
+            Commands,
+            Committed,
+            Applied,
+            Progress,
+            Evidence,
+            Traffic,
+            Voters,
+            Election,
+            StateMachine,
+            Clients,
+        ]);
+        match (self, depth) {
+            (Self::Logs, Depth::Paper) => of_lanes.union(Layers::of([Unstable])),
+            (Self::Logs, Depth::Etcd) => of_lanes.union(Layers::of([Unstable, Storage, Ready])),
+            (Self::Storage, _) => of_lanes.union(Layers::of([Ready, HardState])),
+            (Self::Backoff, _) => Layers::NONE,
+            (Self::Network, _) => Layers::of([Commands, Traffic, Voters, Election]),
         }
     }
 

@@ -1,4 +1,5 @@
 //! How a picture of lanes uses its pane, and which room it shares with other pictures.
+use super::composition::Composition;
 use crate::demand::Demand;
 use raft_core::{Index, NodeId};
 use std::rc::Rc;
@@ -33,6 +34,8 @@ pub enum Fit {
     Anchored(Anchor),
     /// The picture has only the rows and the columns that it uses, and grows to fill its pane.
     Tight,
+    /// Like `Tight`, but with the composition of a picture that was drawn in another pane.
+    Composed(Composition),
     /// Like `Tight`, but never enlarged, and only as high as its content.
     Natural,
 }

@@ -1,7 +1,7 @@
 //! The nodes, indexes, commands and layers that a picture is about. The diagram gives them room
 //! first.
 use super::inspected::Inspected;
-use super::look::Layers;
+use super::layers::Layers;
 use cluster::view::{NodeView, RequestView};
 use raft_core::{Index, NodeId};
 

@@ -9,6 +9,7 @@ use crate::content::values::Value;
 use crate::context::Context;
 use crate::demand::index_set::Span;
 use crate::logs::content::deleted::cause;
+use crate::request::layers::Layer;
 use causes::why::Variable;
 use cluster::event::TruncateReason;
 use cluster::view::{Durability, EntryView, NodeView, PlacesView, RunView, WalRecordView};
@@ -34,7 +35,7 @@ pub(crate) struct Places {
     pub wal: String,
     /// The definition of the WAL.
     pub wal_value: Value,
-    /// The HardState in the WAL, longest wording first.
+    /// The HardState in the WAL, longest wording first. It has none if its layer is left out.
     pub hard_state: Vec<String>,
     /// What the step has moved from one row to another.
     pub moved: Option<Move>,
@@ -87,7 +88,11 @@ impl Places {
             },
             wal_value: Value::without_causes(context, node.id, Meaning::Wal),
             wal: format!("WAL {}", range_of_wal(context, &view)),
-            hard_state: hard_state(context, node),
+            hard_state: if context.shows(Layer::HardState) {
+                hard_state(context, node)
+            } else {
+                Vec::new()
+            },
             moved: None,
             has_verdicts: context.disclosure.verdicts,
         };

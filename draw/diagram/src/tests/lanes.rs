@@ -226,7 +226,11 @@ fn every_text_and_the_legend_are_complete_in_every_language() {
     let run = figure_7();
     for (locale, depth) in Locale::all().flat_map(|it| Depth::ALL.map(|depth| (it, depth))) {
         let request = Request { locale, ..in_view(&run, depth) };
-        let all = format!("{:?} {:?}", checked(&request, APP), legend::all(&request));
+        let all = format!(
+            "{:?} {:?}",
+            checked(&request, APP),
+            legend::Legend::new(&request, request::layers::Layers::SWITCHABLE)
+        );
         assert!(!all.contains("%{") && !all.contains("picture."), "{all}");
     }
 }

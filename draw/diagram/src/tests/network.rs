@@ -5,7 +5,7 @@ use super::*;
 use crate::fixture::oracle;
 use crate::request::Audience;
 use crate::request::disclosure::Disclosure;
-use crate::request::look::Layers;
+use crate::request::layers::Layer;
 use crate::request::network::NetworkShare;
 use cluster::input::{LinkSettings, ReadMode, Request as ClientRequest, Setting};
 use cluster::prng::Prng;
@@ -129,6 +129,15 @@ fn with_random_link_faults_nothing_overlaps_and_every_mark_agrees_with_the_simul
             }
             found.extend(whole_pane::faults(&run, &mut request));
 
+            let mut reduced = request.clone();
+            reduced.look.diagram = crate::request::look::Diagram::Network;
+            let reduced = random::with_random_layers(&reduced);
+            let vm = draw_network(&reduced, APP);
+            found.extend(overlaps::faults_of_network(&vm));
+            let has_messages =
+                [Role::Dot, Role::Chip].iter().any(|it| still(&vm).all(*it).count() > 0);
+            assert!(!has_messages || reduced.look.shows(Layer::Traffic));
+
             request.audience = Audience::Room;
             request.network.share = NetworkShare::MessagesAndCount;
             if request.locale == Locale::EN {
@@ -248,8 +257,10 @@ fn a_moving_picture_is_the_still_one_at_the_time_of_its_step() {
         let TrafficVm::Moving(stage, _) = draw_network(&request, TAB).traffic else {
             panic!("it is still")
         };
-        let (movement, now_ms) =
-            (Movement::of_playing_run(&run, Locale::EN, Layers::ALL), run.lab().now_ms());
+        let (movement, now_ms) = (
+            Movement::of_playing_run(&run, Locale::EN, &Look::of_logs(Depth::Etcd)),
+            run.lab().now_ms(),
+        );
         assert_eq!(stage.draw(&movement, now_ms as f64).spots, spots);
         let later = stage.draw(&movement, now_ms as f64 + 10.0).spots;
         assert_eq!(later == spots, spots.is_empty(), "at {}", run.position());

@@ -22,7 +22,7 @@ fn context(shown: Result<Probes, NoBackoff>, locale: Locale) -> ProbesContext {
 
 /// Draws the diagram, and panics if one of its texts overlaps anything.
 fn draw_checked(context: &ProbesContext, size: PaneSize) -> DiagramVm {
-    let vm = crate::backoff::marks::draw(context, size);
+    let vm = crate::backoff::marks::draw(context, &Look::of_logs(Depth::Etcd), size);
     let faults = overlaps::faults(&vm);
     assert!(faults.is_empty(), "{size:?}: {faults:#?}");
     vm

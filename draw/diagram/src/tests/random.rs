@@ -2,6 +2,7 @@
 //! events.
 use super::*;
 use crate::context::traffic::MessageState;
+use crate::fixture::random_layers;
 use crate::request::look::Diagram;
 use causes::evidence::{Evidence, Query};
 use cluster::input::{MessageId, MessageInput, ReadMode, Request as ClientRequest};
@@ -211,6 +212,14 @@ pub(super) fn sum_up(run: &Timeline, request: &mut Request) {
     request.earlier = crate::request::moment::Earlier::Drawn;
 }
 
+/// The layers depend only on the step, so that they change no other random choice.
+pub(super) fn with_random_layers<'a>(request: &Request<'a>) -> Request<'a> {
+    let (mut request, run) = (request.clone(), request.run);
+    let rng = &mut Prng::stream(run.lab().seed(), run.position() as u64);
+    request.look.hidden = random_layers(rng, request.look.diagram.layers(request.look.depth));
+    request
+}
+
 /// Returns the node whose disc is at the height of `point`, which is one end of a message's route.
 fn node_at(vm: &DiagramVm, point: Point) -> Option<u64> {
     let lane = vm.lanes.iter().find(|lane| lane.top + lane.head.disc.y == point.y)?;
@@ -268,7 +277,10 @@ struct Coverage {
 
 impl Coverage {
     fn add_faults(&mut self, oracle: &mut Oracle, run: &Timeline, vm: &DiagramVm) {
-        let located = |fault| format!("seed {} at {}: {fault}", run.lab().seed(), run.position());
+        let located = |fault| {
+            let (seed, hidden) = (run.lab().seed(), vm.look.hidden.words());
+            format!("seed {seed} at {} without [{hidden}]: {fault}", run.position())
+        };
         self.faults
             .extend(oracle.faults(run, vm).into_iter().chain(overlaps::faults(vm)).map(located));
         let words =
@@ -367,6 +379,8 @@ fn play_on_with_long_logs(
         for size in [SMALLEST, LARGEST] {
             check(run, &draw_lanes(&request, size));
         }
+        let size = PANES[run.position() % PANES.len()];
+        check(run, &draw_lanes(&with_random_layers(&request), size));
     }
 }
 
@@ -424,6 +438,10 @@ fn in_random_free_play_nothing_overlaps_and_every_mark_agrees_with_the_events() 
                     seen.add_faults(&mut oracle, &run, &vm);
                 }
                 seen.hints += check_hint(&run, &request, &vm);
+                if request.locale == Locale::EN {
+                    let reduced = draw_lanes(&with_random_layers(&request), size);
+                    seen.add_faults(&mut oracle, &run, &reduced);
+                }
                 seen.states.extend(vm.messages.messages.iter().map(|it| format!("{:?}", it.state)));
             }
             play_on_with_long_logs(&mut run, &mut rng, |run, vm| {

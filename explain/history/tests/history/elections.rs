@@ -2,7 +2,7 @@
 
 use narration::format::Depth;
 use narration::i18n::Locale;
-use stops::{Outline, Transcript};
+use stops::{Outline, Shown, Transcript};
 use timeline::Timeline;
 
 fn play(commands: &str) -> Timeline {
@@ -18,7 +18,7 @@ fn stops(run: &Timeline) -> Vec<String> {
     for position in 1..=run.len() {
         cursor.step();
         let step = narration::describe_step(cursor.lab(), cursor.events(), Depth::Paper);
-        if outline.of(run, Depth::Paper).at(position).is_some() && step.is_event {
+        if outline.of(run, Shown::logs(Depth::Paper)).at(position).is_some() && step.is_event {
             headlines.push(step.headline_text(Locale::EN));
         }
     }

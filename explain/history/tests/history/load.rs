@@ -10,7 +10,7 @@ use cluster::prng::Prng;
 use i18n::Locale;
 use i18n::rich_text::plain;
 use narration::format::Depth;
-use stops::{Outline, Transcript, load};
+use stops::{Outline, Shown, Transcript, load};
 use test_support::sweep;
 use timeline::Timeline;
 
@@ -218,7 +218,9 @@ fn every_figure_dot_row_and_state_agrees_with_the_events() {
         run.seek(0);
         while run.position() < run.len() && run.step() {
             if run.lab().cluster().unwrap().load().is_some() && load::is_turning_point(&run) {
-                assert!(outline.of(&recorded, Depth::Etcd).at(run.position()).is_some());
+                assert!(
+                    outline.of(&recorded, Shown::logs(Depth::Etcd)).at(run.position()).is_some()
+                );
             }
         }
     });

@@ -18,7 +18,7 @@ use narration::i18n::Locale;
 use narration::{Narrator, StepReports};
 use raft_core::MessageType;
 use std::collections::BTreeMap;
-use stops::{Outline, Transcript};
+use stops::{Outline, Shown, Transcript};
 use timeline::Timeline;
 
 /// The placeholders that can list several nodes or indexes.
@@ -49,7 +49,7 @@ struct Judged {
 pub(crate) struct Reader {
     /// The whole run, because a summary depends on the steps that follow.
     run: Timeline,
-    depth: Depth,
+    shown: Shown,
     narrator: Narrator,
     outline: Outline,
     transcript: Transcript,
@@ -63,7 +63,23 @@ impl Reader {
         run.seek(0);
         let (narrator, outline, steps, seen) = Default::default();
         let transcript = Transcript::new(Locale::EN, depth);
-        Reader { run, depth, narrator, outline, transcript, steps, seen }
+        // Half of the runs are told beside some of the layers, and with the WAL.
+        let bits = run.len();
+        let [is_whole, unstable, storage, committed, applied, progress, messages, counts] =
+            std::array::from_fn(|at| bits >> at & 1 == 1);
+        let some = Shown {
+            depth,
+            unstable,
+            wal: true,
+            storage,
+            committed,
+            applied,
+            progress,
+            messages,
+            counts,
+        };
+        let shown = if is_whole { Shown::logs(depth) } else { some };
+        Reader { run, shown, narrator, outline, transcript, steps, seen }
     }
 
     /// Returns what is wrong with the final narration of the next `step`, which has these
@@ -80,11 +96,11 @@ impl Reader {
             events: oracle.events.clone(),
             moves: Moves::of_step(oracle),
         });
-        let (now, depth) = (self.run.position(), self.depth);
+        let (now, depth) = (self.run.position(), self.shown.depth);
         let abridged = self.narrator.abridge(&self.run, depth, step.clone());
         let mut shown = Vec::from_iter(abridged.reports().map(|it| (now, Report::new(it))));
         let mut faults = Vec::new();
-        if let Some(stop) = self.outline.of(&self.run, depth).at(now) {
+        if let Some(stop) = self.outline.of(&self.run, self.shown).at(now) {
             for report in stop.tell(&self.run, depth, abridged).reports().map(Report::new) {
                 let steps = Vec::from_iter(self.steps[stop.since - 1..].iter().map(|it| &it.moves));
                 if !moves::is_about_moves(&report) || shown.iter().any(|(_, it)| *it == report) {

@@ -38,7 +38,7 @@ const EVIDENCE: [&str; 12] = [
 ];
 
 /// The layers of the diagram and the controls that `hide` can hold back until a `show`.
-const LAYERS: [&str; 15] = [
+const LAYERS: [&str; 16] = [
     "committed",
     "applied",
     "state-machine",
@@ -53,6 +53,7 @@ const LAYERS: [&str; 15] = [
     "ready",
     "clients",
     "traffic",
+    "evidence",
     "network",
 ];
 
@@ -81,14 +82,15 @@ pub(super) const LOOK: &[ArgSpec] = &[
         .describe("the node's field to show on the card, such as `raftLog.unstable.offset`"),
     named("show", ArgType::Choices, "none").describe(
         "the layers that the next card is about: `committed`, `applied`, `state-machine`, \
-         `voters`, `election`, `progress`, `ready`, `clients`, `traffic`, `timeline`, `legend`, \
-         `pace`, `sequence-diagram`, `commands` or `network`; and the \
+         `voters`, `election`, `progress`, `ready`, `clients`, `traffic`, `evidence`, \
+         `timeline`, `legend`, `pace`, `sequence-diagram`, `commands` or `network`; and the \
          evidence that it shows: `votes`, `stored`, `confirmed`, `running`, `removed`, \
          `rejections`, `timers`, `history`, `message`, `overlap`, `example` or `storage`",
     ),
     named("hide", ArgType::Choices, "none").describe(
         "the layers and the evidence that the next card leaves out. Before the first card, it \
-         holds a layer back until a `show`",
+         holds a layer back until a `show`. Outside a lesson, the next mark leaves out these \
+         layers",
     ),
     named("since", ArgType::Name, "the previous card")
         .describe("the earlier mark or question from which the next card shows what has happened"),

@@ -24,6 +24,7 @@ mod goals;
 mod host_page;
 mod in_view;
 mod labels;
+mod layers;
 mod lecture;
 mod lessons;
 mod library;

@@ -3,6 +3,7 @@ use super::Direction;
 use crate::store::base::prefs::Depth;
 use crate::store::lectures::saved::{LectureId, SavedLecture};
 use crate::store::lectures::{StepFiles, StepRequest};
+use diagram::request::composition::Composition;
 
 /// Actions that present or change a lecture.
 #[derive(Clone, Debug, PartialEq)]
@@ -81,10 +82,12 @@ pub enum TextField {
 }
 
 /// What to add to a lecture.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Addition {
-    /// The card or the step on screen.
+    /// The card or the step on screen. `Store::act` turns this into `Drawn` if there are lanes.
     Screen,
+    /// The same, with the composition of the lanes on screen.
+    Drawn(Composition),
     /// Every captioned mark of the run.
     Marks,
     /// The cards that are selected in the slide list of a lesson.

@@ -85,6 +85,8 @@ impl ActionOffers {
         // In a lesson, *Cause a rejection* would do the learner's task.
         let can_cause_rejection = accepts_input && !mode.is_in_lesson();
         let has_room_for_rejection = can_cause_rejection && !lacks(Control::CauseRejection);
+        let chooses_diagram = options.shows(Pane::Logs)
+            && (has_toolbar || mode.embeds_run() && options.controls == Controls::Full);
         ActionOffers {
             accepts_input,
             accepts_host_input,
@@ -94,9 +96,8 @@ impl ActionOffers {
                 && !mode.is_studying()
                 && !(is_presenting && mode.slide.is_some()),
             has_toolbar,
-            chooses_diagram: options.shows(Pane::Logs)
-                && (has_toolbar || mode.embeds_run() && options.controls == Controls::Full),
-            has_legend_link: has_toolbar && !is_presenting && !mode.is_studying(),
+            chooses_diagram,
+            has_legend_link: chooses_diagram && !mode.is_studying(),
             keeps_node_bar: has_panels
                 && mode.surface.is_embedded()
                 && mode.activity == Activity::Goal,

@@ -11,6 +11,7 @@ impl Mode<'_> {
         let classes = [
             ("presenting", self.surface.is_presenting()),
             ("part", is_embedded),
+            ("demonstrating", page.is_demonstrating),
             ("on-goal", self.activity == Activity::Goal),
             ("predicting", study.has_predict_card),
             ("has-title-slide", self.slide == Some(Slide::Title)),

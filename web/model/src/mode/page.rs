@@ -75,6 +75,9 @@ pub struct PageOffers {
     pub passes_idle_keys: bool,
     /// Whether the start page takes the place of the narration and the tabs.
     pub has_start_page: bool,
+    /// Whether a demonstration has the page to itself: the diagram and the narration, and no more
+    /// controls than the start page.
+    pub is_demonstrating: bool,
     /// Whether the start page's actions, such as crashing the leader, can be played.
     pub has_demonstrations: bool,
     /// Whether a reset opens the start page's run instead of the default scenario.
@@ -133,6 +136,7 @@ impl PageOffers {
         let leads_to_site = host != Host::Package;
         let has_demonstrations = !is_embedded && leads_to_site && actions.accepts_input;
         let has_start_page = has_demonstrations && mode.activity == Activity::Start;
+        let is_demonstrating = mode.is_demonstrating && surface == Surface::App;
         // A lesson and a practice set choose their own view.
         let has_view_switch = !mode.is_studying() && mode.slide != Some(Slide::Title);
         let has_logs = options.shows(Pane::Logs);
@@ -148,6 +152,7 @@ impl PageOffers {
             has_puzzle_page: host == Host::Site && !is_embedded,
             passes_idle_keys: is_embedded,
             has_start_page,
+            is_demonstrating,
             has_demonstrations,
             resets_to_start_page: host != Host::Page && !is_embedded,
             has_logs,
@@ -173,7 +178,7 @@ impl PageOffers {
             has_splitter: !size.is_small(),
             scrolls_to_changes: size.has_one_column(),
             reports_script_errors: is_embedded,
-            tabs: tabs(mode, has_start_page),
+            tabs: tabs(mode, has_start_page || is_demonstrating),
             hides_tabs_at_first: is_embedded,
             source: source(mode),
             has_source_tools: !is_presenting,
@@ -208,8 +213,8 @@ fn switch_form(mode: &Mode) -> SwitchForm {
     }
 }
 
-fn tabs(mode: &Mode, has_start_page: bool) -> Tabs {
-    if mode.is_on_own_slide() || mode.activity.has_predict_card() || has_start_page {
+fn tabs(mode: &Mode, is_introduction: bool) -> Tabs {
+    if mode.is_on_own_slide() || mode.activity.has_predict_card() || is_introduction {
         return Tabs::Never;
     }
     if mode.is_in_lesson() {

@@ -47,7 +47,10 @@ impl PanelOffers {
             Host::Package => PanelSet::of([Panel::Library, Panel::Script, Panel::Share]),
         };
         // A lecture has its list of slides on every surface.
-        let panels = of_surface(mode, actions).with(Panel::SlideList);
+        let mut panels = of_surface(mode, actions).with(Panel::SlideList);
+        if actions.has_legend_link {
+            panels = panels.with(Panel::Legend);
+        }
         let reachable = if mode.surface.is_embedded() { panels } else { PanelSet::ALL };
         PanelOffers {
             offered: panels.without(missing),
@@ -67,7 +70,7 @@ fn of_surface(mode: &Mode, actions: &ActionOffers) -> PanelSet {
         Surface::Presentation if mode.presents_free_play() => {
             PanelSet::of([Node, Network, Links, Playback, Legend, Keys])
         }
-        Surface::Presentation => PanelSet::of([Keys]),
+        Surface::Presentation => PanelSet::of([Legend, Keys]),
         // A title slide fills the embed.
         Surface::Embed if mode.slide == Some(Slide::Title) => PanelSet::default(),
         // An embed has no menu, so it offers only the panels that have a button.

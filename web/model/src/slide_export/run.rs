@@ -54,14 +54,14 @@ impl RunSlides {
 
     /// Moves toward the next picture. The first picture shows the start of the range.
     pub(super) fn advance(&mut self, copy: &mut Store) -> Advance {
-        let depth = copy.view.prefs.depth;
+        let shown = copy.screen().shown();
         for _ in 0..STEPS_PER_CALL {
             let (run, is_first) = (&mut copy.run, self.count == 0);
             if !is_first && (run.position() >= *self.part.end() || !run.timeline.step()) {
                 return self.finish(None);
             }
             let has_picture = if self.has_every_sentence {
-                run.stop(depth).is_some() || run.authored_stops().any(|it| it == run.position())
+                run.stop(shown).is_some() || run.authored_stops().any(|it| it == run.position())
             } else {
                 run.is_at_key_step() || run.position() == *self.part.end()
             };

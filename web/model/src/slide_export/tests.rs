@@ -1,5 +1,7 @@
 mod own_run;
 
+mod fidelity;
+
 use super::*;
 use crate::action::{
     Addition, Client, EditedText, Lecture, Select, SlideEdit, Study, TextField, Time, View,

@@ -94,6 +94,8 @@ pub struct Panels {
     pub calls: CallsState,
     /// The answer in the Why panel, which closes when the run moves.
     pub why: Option<Answer>,
+    /// Whether the user has asked for the chain of that answer.
+    pub shows_why_chain: bool,
     /// The value that the panel defines instead.
     pub defined: Option<Named>,
     shown_route: ShownRoute,

@@ -9,6 +9,7 @@ mod diagram;
 pub mod figure;
 pub mod illustration;
 mod inside;
+mod layers;
 pub mod network;
 pub mod presentation;
 pub mod script_draft;
@@ -32,7 +33,7 @@ use crate::store::run::setup::Source;
 use crate::store::study::StudyState;
 use crate::store::study::lesson::{CardCall, Lesson, Tool};
 use crate::store::study::predict::QuestionCard;
-use crate::subject::{Layer, Layers};
+use crate::subject::Layer;
 use causes::why::Answer;
 use history::Conclusion;
 use narration::StepReports;
@@ -159,9 +160,12 @@ impl<'a> Screen<'a> {
         self.view.prefs.tabs.shown(self.needs_chart_tab())
     }
 
-    /// Returns whether the run has steady writes, and the playback bar no room for their chart.
+    /// Returns whether the run has steady writes, and the playback bar no room for their chart. In
+    /// a presentation, the chart would take the room of the logs, so it waits for its button.
     pub(crate) fn needs_chart_tab(&self) -> bool {
-        !self.offers.time.fits_chart && self.run.includes_load()
+        !self.offers.time.fits_chart
+            && !self.offers.page.keeps_tab_drawing
+            && self.run.includes_load()
     }
 
     /// Returns whether the chart takes the timeline's place.
@@ -235,7 +239,7 @@ impl<'a> Screen<'a> {
         if self.offers.lecture.is_projected && lesson.leaves_call_to_outcome() {
             return None;
         }
-        lesson.call.as_ref()
+        lesson.call.as_ref().filter(|_| !self.hides(Layer::Code))
     }
 
     /// Returns whether the tabs are under the card's diagram.
@@ -246,28 +250,6 @@ impl<'a> Screen<'a> {
     /// Returns whether a function's source or the tabs are shown under the card's diagram.
     pub fn has_card_pane(&self) -> bool {
         self.card_call().is_some() || self.has_card_tabs()
-    }
-
-    /// Returns the layers and controls that are shown. Only a lesson hides any.
-    pub(crate) fn shown_layers(&self) -> Layers {
-        let lesson = self.study.lesson.as_ref();
-        let mut layers = lesson.map_or(Layers::ALL, Lesson::shown_layers);
-        // A learner who has moved away from the card needs these layers to see the effects of an
-        // input.
-        if lesson.is_some_and(|it| it.query(&self.run.timeline).is_none()) {
-            layers =
-                layers.union(Layers::from_iter([Layer::Ready, Layer::Clients, Layer::Traffic]));
-        }
-        // A keyboard shortcut can open the sequence diagram at any time.
-        if self.view.presentation.tall_timeline {
-            layers.insert(Layer::Timeline);
-            layers.insert(Layer::SequenceDiagram);
-        }
-        layers
-    }
-
-    pub fn shows(&self, layer: Layer) -> bool {
-        self.shown_layers().has(layer)
     }
 
     /// Returns whether the full app shows the default scenario, accepts input, and the user has not

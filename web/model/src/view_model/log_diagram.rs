@@ -16,6 +16,7 @@ use crate::store::run::playback::Playback;
 use crate::store::run::selection::calls::SelectedCall;
 use crate::view_model::network::drawing::{described, size_on_screen};
 use causes::calls::{AtCall, SourceTarget};
+use diagram::legend::Legend;
 use diagram::request::look::Diagram;
 use diagram::request::moment::Call;
 use diagram::{AnimationTiming, DiagramVm, Marks, PaneSize, Request};
@@ -47,6 +48,16 @@ pub fn log_diagram(store: &Store, size: PaneSize) -> DiagramVm {
     lanes.timing = timing(store.scene(), &store.playback);
     lanes.network = lanes.network.map(|it| described(store, it));
     lanes
+}
+
+/// Returns the legend of the diagram on the screen.
+pub fn legend(store: &Store) -> Legend {
+    Legend::new(&request(store, store.view.sizes.logs), store.screen().switchable_layers())
+}
+
+/// Returns the number of the diagram's layers that the user has hidden.
+pub fn hidden_layer_count(store: &Store) -> usize {
+    store.screen().look().hidden.iter().count()
 }
 
 /// Beside the source, the logs are those that the selected call finds, or those at the line to

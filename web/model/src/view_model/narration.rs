@@ -111,7 +111,7 @@ fn narration_of_step(
     playback: &Playback,
     selection: &Selection,
 ) -> NarrationVm {
-    let (mut description, locale) = (playback.narrated_step(scene.run, scene.depth), scene.locale);
+    let (mut description, locale) = (playback.narrated_step(scene.run, scene.shown), scene.locale);
     description = screen.description_of_calls(playback, &description).unwrap_or(description);
     let holds_back = screen.holds_back_answers();
     let narrated_position = playback.narrated_position(scene.run);
@@ -179,7 +179,15 @@ fn narration_of_step(
     if let Some(result) = screen.conclusion(playback, &description) {
         vm = vm.concluded(result, &description, locale);
     }
-    with_captions(scene, screen, playback, &description, vm)
+    let mut vm = with_captions(scene, screen, playback, &description, vm);
+    if screen.offers.page.is_demonstrating {
+        // The headline gets one line of support: the new word's meaning, or else its reason.
+        let brief = playback.brief_explanation(scene.run, locale);
+        let reason = brief.unwrap_or_else(|| std::mem::take(&mut vm.explanation));
+        let reason = if vm.definition.is_some() { RichText::new() } else { reason };
+        vm = vm.briefly(reason);
+    }
+    vm
 }
 
 /// Shortens the narration during playback, and gives the author's captions their place.
@@ -460,7 +468,7 @@ fn selection_note(
 
 /// Returns the headline as plain text, for the speaker window and for exports.
 pub fn headline(scene: Scene) -> String {
-    let step = scene.run.explain_step(scene.depth);
+    let step = scene.run.explain_step(scene.shown);
     if scene.reveals_outcomes
         && let Some(result) = scene.run.conclusion(scene.locale, scene.depth, step.is_event)
     {

@@ -8,6 +8,7 @@ use crate::store::base::prefs::Depth;
 use crate::store::lectures::OpenLecture;
 use crate::store::run::RunState;
 use crate::store::study::predict::{Practice, QuestionCard};
+use stops::Shown;
 use timeline::lab::Lab;
 
 /// The run at its current position, with the language, the view, and the controls that the mode
@@ -17,6 +18,8 @@ pub struct Scene<'a> {
     pub run: &'a RunState,
     pub locale: Locale,
     pub depth: Depth,
+    /// What has stops. Its view is `depth`.
+    pub(crate) shown: Shown,
     /// Whether the user may send inputs to the simulator.
     pub accepts_input: bool,
     pub offers: Offers,
@@ -67,6 +70,7 @@ impl Store {
             run: &self.run,
             locale: self.locale(),
             depth: screen.depth(),
+            shown: screen.shown(),
             accepts_input: screen.offers.actions.accepts_input,
             offers: screen.offers,
             reveals_outcomes: screen.reveals_outcomes(),

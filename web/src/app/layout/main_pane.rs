@@ -3,7 +3,7 @@
 use super::Layout;
 use crate::components::inspect::inside;
 use crate::components::log_diagram;
-use crate::components::log_diagram::legend::LegendLink;
+use crate::components::log_diagram::legend::{LegendLink, LinkVm};
 use crate::components::log_diagram::marker_actions::MarkerActions;
 use crate::components::network::drawing::NetworkDiagram;
 use crate::components::page::main_pane;
@@ -12,8 +12,7 @@ use crate::components::widgets::deferred::Part;
 use crate::components::widgets::focus::RevealLane;
 use crate::components::widgets::measured::Measured;
 use crate::components::widgets::memo::memo;
-use diagram::DiagramVm;
-use diagram::Marks;
+use diagram::{DiagramVm, Marks, Point, Scale};
 use model::mode::SwitchForm;
 use model::store::screen::sizes::MeasuredPane;
 use model::view_model as vm;
@@ -22,6 +21,9 @@ use model::view_model::inspect::progress::states::told_follower;
 use model::view_model::page::main_pane::SwitchVm;
 use std::rc::Rc;
 use yew::prelude::*;
+
+/// The place of the link to the legend in a diagram that has no ruler.
+const LEGEND_IN_CORNER: Point = Point::new(6, 12);
 
 impl Layout<'_> {
     pub(super) fn switch_under_more(&self) -> Option<SwitchVm> {
@@ -69,6 +71,7 @@ impl Layout<'_> {
             Marks::Network(network) => html! {
                 <Measured pane={MeasuredPane::Logs} class="logs-pane has-ring" scrolls={false} {dispatch}>
                     { self.redraw.part(Part::Network, html! { <NetworkDiagram ..self.shared_props(network) /> }) }
+                    if self.offers.actions.has_legend_link { { self.legend_link(LEGEND_IN_CORNER, Scale::default()) } }
                 </Measured>
             },
         }
@@ -79,11 +82,16 @@ impl Layout<'_> {
         html! {
             <>
                 { self.redraw.part(Part::State, memo(props, |(props, focus, redraw)| log_diagram::pane(props, focus.as_ref(), *redraw))) }
-                if let Some(area) = lanes.legend_link { <LegendLink ..self.props((area, lanes.scale)) /> }
+                if let Some(area) = lanes.legend_link { { self.legend_link(Point::new(area.x, area.centre().y), lanes.scale) } }
                 if let Some(vm) = vm::network::messages::marker_actions(self.store, lanes) { <MarkerActions ..self.props(vm) /> }
                 if lanes.scrolls { <RevealLane nodes={self.lanes_to_reveal(lanes)} height={self.store.view.sizes.logs.height} /> }
             </>
         }
+    }
+
+    fn legend_link(&self, start: Point, scale: Scale) -> Html {
+        let hidden_count = vm::log_diagram::hidden_layer_count(self.store);
+        html! { <LegendLink ..self.props(LinkVm { start, scale, hidden_count }) /> }
     }
 
     pub(super) fn inside_in_place_of_logs(&self) -> Option<InsideVm> {

@@ -62,9 +62,7 @@ impl Layout<'_> {
                     view.prefs.stop,
                 )))
             }
-            Panel::Legend => legend::panel(&self.props(diagram::legend::all(
-                &vm::log_diagram::request(store, store.view.sizes.logs),
-            ))),
+            Panel::Legend => memo(self.props(vm::log_diagram::legend(store)), legend::panel),
             Panel::Keys => memo(self.props(!view.prefs.ignores_characters), shortcuts::panel),
             Panel::Script => script::panel(
                 &self.props(vm::menu::script::panel(store.scene(), &store.view)),

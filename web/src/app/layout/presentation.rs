@@ -12,10 +12,11 @@ use crate::components::playback::controls::{predict_toggle, speed};
 use crate::components::widgets::button::{Button, on_click};
 use crate::components::widgets::deferred::Part;
 use crate::components::widgets::memo::memo;
-use model::action::{Client, Command, View};
+use model::action::{Client, Command, Panel, View};
 use model::i18n::keys;
 use model::store::base::prefs::Tab;
 use model::store::screen::network::NetworkPlace;
+use model::subject::Layer;
 use model::view_model;
 use model::view_model::menu::script;
 use model::view_model::page::header;
@@ -234,6 +235,10 @@ impl Layout<'_> {
         let has_node = store.screen().shows_node_actions();
         let label = propose::propose_label(store.scene(), &store.selection);
         let propose = Button::new("propose", label, "", Client::ProposeDraft);
+        let legend =
+            Button::new("legend", store.text(keys::MARKS_ALL), "", View::Open(Panel::Legend));
+        let has_legend =
+            self.offers.panels.offered.has(Panel::Legend) && store.screen().shows(Layer::Legend);
         let predict = self.predict().filter(|_| self.offers.lecture.has_predict_control);
         html! {
             <PresenterControls label={store.text(keys::PRESENT_CONTROLS)} is_pinned={self.is_exploring()}>
@@ -242,6 +247,7 @@ impl Layout<'_> {
                     { for self.heal() }
                     if self.offers.time.has_bar { { self.playback_controls() } }
                     { for predict }
+                    if has_legend { { legend.render(self.dispatch) } }
                     if self.offers.actions.accepts_input { { propose.render(self.dispatch) } }
                 }
                 { self.exit().render(self.dispatch) }

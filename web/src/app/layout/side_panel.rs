@@ -46,11 +46,13 @@ impl Layout<'_> {
                 Some(start) => {
                     html! { <div class="scrolls">{ start }</div> }
                 }
+                None if self.offers.page.is_demonstrating => self.narration_above(Html::default()),
                 None => self.narration_above(self.tabs()),
             },
         };
+        let has_output = self.store.lab().is_script() && view.panel.is_none();
         html! {
-            <div class="column">
+            <div class={classes!("column", has_output.then_some("has-output"))}>
                 if self.offers.page.has_splitter && !self.has_card_below() { <Splitter ..self.props(view.panel_width()) /> }
                 { self.return_to_question() }
                 { content }
@@ -67,11 +69,12 @@ impl Layout<'_> {
     /// Renders the narration, and `below` in a place that does not move.
     fn narration_above(&self, below: Html) -> Html {
         // The narration can foretell the answer to a question, and is not about a whole lecture.
-        let is_about_lecture = match self.store.view.panel {
+        let needs_column = match self.store.view.panel {
+            Some(Panel::Legend) => true,
             Some(Panel::Share) => vm::lecture::place(self.store).is_some(),
             panel => panel == Some(Panel::SlideList) || self.store.study.shows_title_slide(),
         };
-        if self.offers.study.has_predict_card || is_about_lecture {
+        if self.offers.study.has_predict_card || needs_column {
             return below;
         }
         let has_tabs = self.store.view.panel.is_none();

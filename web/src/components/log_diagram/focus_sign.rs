@@ -9,7 +9,7 @@ use model::view_model::page::main_pane::FocusVm;
 use yew::prelude::*;
 
 /// Four corners of a viewfinder.
-const CORNERS: &str = "M7 10V7h3M14 7h3v3M17 14v3h-3M10 17H7v-3";
+pub(super) const CORNERS: &str = "M7 10V7h3M14 7h3v3M17 14v3h-3M10 17H7v-3";
 
 #[derive(PartialEq)]
 pub(super) enum FocusSign {

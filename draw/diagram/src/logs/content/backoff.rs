@@ -8,7 +8,7 @@ use crate::content::message_label::hint_wording;
 use crate::context::Context;
 use crate::demand::index_set::Span;
 use crate::request::inspected::Target;
-use crate::request::look::Layer;
+use crate::request::layers::Layer;
 use causes::evidence::{self, BackoffPart, Rejection, Repair};
 use cluster::event::LogEvent;
 use cluster::view::{MessageView, NodeView};

@@ -4,7 +4,7 @@ use crate::content::entries::Entry;
 use crate::content::labels;
 use crate::context::Context;
 use crate::demand::index_set::Span;
-use crate::request::look::Layer;
+use crate::request::layers::Layer;
 use causes::evidence::Removal;
 use cluster::event::TruncateReason;
 use cluster::view::{EntryView, NodeView, StorageView};
@@ -33,7 +33,8 @@ pub(crate) struct Deleted {
 
 impl Deleted {
     pub(crate) fn new(context: &Context, node: &NodeView) -> Option<Self> {
-        let stale = if context.is_etcd_view() { stale_entries(context, node) } else { Vec::new() };
+        let has_storage = context.is_etcd_view() && !context.hides(Layer::Storage);
+        let stale = if has_storage { stale_entries(context, node) } else { Vec::new() };
         let removal = context.run.struck(node.id).map(|it| &*it.removal);
         // A conflict replaces everything after it, so the stale entries end where `Storage` ends.
         let (views, last): (&[EntryView], _) = match &stale[..] {

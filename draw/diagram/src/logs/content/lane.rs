@@ -18,6 +18,7 @@ use crate::context::Context;
 use crate::context::call::CallChanges;
 use crate::context::variables::Variables;
 use crate::demand::index_set::Span;
+use crate::request::layers::Layer;
 use crate::storage::content::Places;
 use cluster::view::NodeView;
 use i18n::{args, keys};
@@ -128,7 +129,7 @@ impl Lane {
             hints: rejections.hints,
             search: rejections.search,
             deleted,
-            client: Client::new(context, node.id),
+            client: Client::new(context, node.id).filter(|_| context.may_place(Layer::Clients)),
             ready: ready::wordings(context, node),
             ready_value: Value {
                 is_lit: speaks && ready::is_named(context),

@@ -7,13 +7,14 @@ use super::progress::MAX_SHOWN_WINDOW;
 use super::thin::Bystanders;
 use crate::content::entries::indexes_of_commands;
 use crate::content::side::Panel;
+use crate::content::values;
 use crate::context::Context;
 use crate::demand::boundaries::Boundaries;
 use crate::demand::index_set::{IndexSet, Span};
 use crate::demand::{CellDemand, Demand, Digits, LaneDemand, LogDemand, RepairDemand, SideDemand};
 use crate::request::Audience;
 use crate::request::Request;
-use crate::request::look::Layer;
+use crate::request::layers::Layer;
 use crate::storage::content::{self as places, Places};
 use cluster::view::{EntryView, NodeView};
 use font::Font;
@@ -33,6 +34,8 @@ const MEASURED_ENTRIES: Index = 8;
 /// Free play keeps the columns of this many entries that the logs have lost. The next leader soon
 /// fills them again, and the cells would otherwise grow and shrink in between.
 const MAX_EMPTIED_COLUMNS: Index = 2;
+/// Widened cells of free play leave room for a multiple of this many, so that they seldom shrink.
+const FILLING_STEP: Index = 4;
 
 impl Demand {
     /// Returns what the lanes of a request need room for.
@@ -58,10 +61,18 @@ impl Demand {
         let last_column = log.last_column.max(repair.as_ref().map_or(0, |it| it.log.last_column));
         let bars = [Layer::Committed, Layer::Applied];
         let lowest_bar = bars.iter().rposition(|layer| context.shows(*layer));
+        let (values, is_steady) = (values::slots_with_room(context), !context.rules.is_tight);
+        let filling = match &repair {
+            Some(repair) => repair.log.last_entry,
+            None if is_steady => (context.run.recent.longest + 1).next_multiple_of(FILLING_STEP),
+            None => last_column,
+        };
         let own = Demand {
             rules: context.rules,
+            values,
+            hidden: context.look.hidden,
             is_etcd: context.is_etcd_view(),
-            has_etcd_values: crate::content::values::has_etcd_values(context),
+            has_etcd_values: values::has_etcd_values(context),
             fills_height: !context.rules.is_tight
                 || context.audience == Audience::Room
                 || context.rules.is_storage,
@@ -72,18 +83,23 @@ impl Demand {
             repair,
             side: side(picture),
             has_gutter: picture.has_gutter(),
-            has_client: picture.lanes.iter().any(|lane| lane.client.is_some()),
+            has_client: is_steady && !context.hides(Layer::Clients)
+                || picture.lanes.iter().any(|lane| lane.client.is_some()),
             history_rows: picture.history.as_ref().map(|it| it.requests.len()),
             cells: CellDemand {
                 // The history is the subject of its card, and needs the height.
                 are_low: picture.is_tight() && picture.history.is_some(),
                 prefer_commands: context.room.prefers_commands,
+                fill_with: (values == [false; 4] && !context.rules.passes_entries)
+                    .then_some(filling),
             },
             keeps_side: context.room.keeps_side,
+            composition: context.composition().cloned(),
             with_full_lanes: None,
         };
         match &context.room.reserved {
             Some(other) if own.rules.is_focused != other.rules.is_focused => own,
+            Some(other) if own.hidden != other.hidden => own,
             Some(other) if picture.bystanders == Bystanders::Full => own.in_room_of(other.full()),
             Some(other) => own.in_room_of(other),
             None => own,
@@ -114,11 +130,12 @@ impl Demand {
 fn lane(picture: &Picture, row: usize) -> LaneDemand {
     let lane = &picture.lanes[row];
     let is_steady = !picture.context.rules.is_tight;
+    let has_room = |layer| !picture.context.hides(layer);
     let bare = LaneDemand {
         nodes: (lane.node, lane.members().last().map_or(lane.node, |it| it.node)),
         is_thin: lane.thin.is_some(),
         wal_rows: lane.places.as_ref().map_or(0, |places| places.rows.len() - places::WAL),
-        label_above: is_steady || picture.label_border() == Some(row),
+        label_above: is_steady && has_room(Layer::Traffic) || picture.label_border() == Some(row),
         starts_side: lane.starts_side,
         call_changes: lane.call_changes.is_some(),
         variables: lane.variables.as_ref().map(|it| it.room).unwrap_or_default(),
@@ -128,8 +145,15 @@ fn lane(picture: &Picture, row: usize) -> LaneDemand {
         return bare;
     }
     if is_steady || bare.wal_rows > 0 && picture.context.rules.is_focused {
-        let deleted = lane.places.is_none();
-        return LaneDemand { progress: true, track: true, deleted, foot: true, ..bare };
+        let (progress, evidence) = (has_room(Layer::Progress), has_room(Layer::Evidence));
+        let has_ready = has_room(Layer::Ready) && picture.context.is_etcd_view();
+        return LaneDemand {
+            progress,
+            track: progress || evidence,
+            deleted: lane.places.is_none() && evidence,
+            foot: has_ready || has_room(Layer::Clients),
+            ..bare
+        };
     }
     let captions = if lane.speaks { &lane.captions[..] } else { &[] };
     // Under a committed entry the commit bar leaves no room for a note, so the note goes above.
@@ -141,6 +165,7 @@ fn lane(picture: &Picture, row: usize) -> LaneDemand {
         Anchor::Command(at) if is_committed(at) => picture.context.run.entry(lane.node, at),
         _ => None,
     });
+    let tells_ready = lane.speaks || picture.context.composition().is_some();
     let has_marks_above =
         lane.progress.is_some() || lane.backoff.is_some() || lane.search.is_some();
     LaneDemand {
@@ -148,7 +173,7 @@ fn lane(picture: &Picture, row: usize) -> LaneDemand {
         track: has_marks_above || has_note_above,
         quoted_width: quoted.map(|entry| command_width(&entry)).max(),
         deleted: lane.deleted.as_ref().is_some_and(|it| !it.is_in_place),
-        foot: lane.client.is_some() || lane.speaks && !lane.ready.is_empty(),
+        foot: lane.client.is_some() || tells_ready && !lane.ready.is_empty(),
         ..bare
     }
 }
@@ -188,11 +213,13 @@ fn digits(context: &Context, last_column: Index) -> Digits {
 }
 
 /// Returns whether to reserve a column for a side panel that a later step might show. Free play
-/// does, except on a slide that hides both the counts and the state machines.
+/// does, unless all panels are hidden, or a summary withholds the counts and the state machines.
 fn reserves_side(context: &Context) -> bool {
     let shows = |layer| context.shows(layer);
     let can_fill = shows(Layer::Voters) || shows(Layer::StateMachine);
-    !context.rules.is_tight && (can_fill || !context.run.evidence.is_summary)
+    let panels = [Layer::Voters, Layer::Election, Layer::StateMachine];
+    let has_panel = panels.into_iter().any(|layer| !context.hides(layer));
+    !context.rules.is_tight && has_panel && (can_fill || !context.run.evidence.is_summary)
 }
 
 fn side(picture: &Picture) -> SideDemand {
@@ -208,6 +235,7 @@ fn side(picture: &Picture) -> SideDemand {
         };
     }
     let is_required = match picture.side.first() {
+        Some(_) if picture.context.composition().is_some() => true,
         Some(Panel::Machines(_)) => picture.context.subject.layers.has(Layer::StateMachine),
         first => first.is_some(),
     };
@@ -272,7 +300,9 @@ fn log(picture: &Picture) -> LogDemand {
         unsettled,
         essential,
         widest_command: widest_command(&newest_entries(context)),
-        hides_commands: picture.is_tight() && !context.shows(Layer::Commands),
+        hides_commands: context.hides(Layer::Commands)
+            || !context.may_place(Layer::Commands)
+            || picture.is_tight() && !context.shows(Layer::Commands),
         keeps_commands: !commands.is_empty()
             || !context.subject.entries.is_empty()
             || context.room.prefers_commands,

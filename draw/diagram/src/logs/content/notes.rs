@@ -3,6 +3,7 @@ use super::caption::{Anchor, Caption};
 use super::deleted;
 use crate::content::entries;
 use crate::context::Context;
+use crate::request::layers::Layer;
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{Durability, HostStage, NodeView};
 use i18n::{args, keys};
@@ -12,6 +13,7 @@ use raft_core::{Index, StateType};
 /// Returns the notes that say what is on disk.
 pub(super) fn on_durability(context: &Context, node: &NodeView) -> Vec<Caption> {
     let index = context.highlights.focus_in(node.id).or(synced_in_step(context, node));
+    let index = index.filter(|_| !context.hides(Layer::Unstable));
     let entry = index.and_then(|index| durability(context, node, index));
     entry.into_iter().chain(on_election(context, node)).collect()
 }
@@ -136,7 +138,7 @@ fn durability(context: &Context, node: &NodeView, index: Index) -> Option<Captio
 /// Quotes an entry's command, in case its cell is too small to show it. A joint membership change
 /// always gets a note, because no cell has room for its details.
 fn command(context: &Context, node: &NodeView, index: Index) -> Option<Caption> {
-    let entry = context.run.entry(node.id, index)?;
+    let entry = context.run.entry(node.id, index).filter(|_| !context.hides(Layer::Commands))?;
     let command = entries::command(context, node.id, &entry);
     Some(match entries::change(context, node.id, &entry) {
         Some(change) if entries::is_joint(&change) => {

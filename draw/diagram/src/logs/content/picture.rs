@@ -18,6 +18,8 @@ use crate::context::traffic::Transit;
 use crate::context::variables::Slice;
 use crate::demand::index_set::Span;
 use crate::request::highlights::Highlight;
+use crate::request::layers::Layer;
+use crate::request::look::Look;
 use crate::request::network::NetworkShare;
 use crate::request::selection::Hover;
 use crate::storage::content::{self as places, State};
@@ -74,6 +76,7 @@ impl<'a> Picture<'a> {
         let label = MessageLabel::new(context, &transits);
 
         let bystanders = match &context.room.reserved {
+            _ if let Some(composition) = context.composition() => composition.thin.clone(),
             _ if context.rules.is_focused => thin::unchosen(context),
             Some(card) => card.thin_nodes(),
             None => thin::bystanders(context, featured, label.as_ref()),
@@ -81,7 +84,11 @@ impl<'a> Picture<'a> {
         // During a repair, a headline can also be about a thin line.
         let ignored = if context.repair_scope().is_some() { 0 } else { bystanders.len() };
         let focus = Focus::new(context, rows.len().saturating_sub(ignored));
-        let (leader, side) = (context.shown_leader(), side::panels(context));
+        let (leader, mut side) = (context.shown_leader(), side::panels(context));
+        if let Some(composition) = context.composition() {
+            side.retain(|panel| composition.placed.has(panel.layer()));
+            side.dedup_by_key(|panel| panel.layer());
+        }
         let lane = |row: &rows::Row| Lane::new(context, row, leader, &focus, &side);
         let lanes = rows.iter().map(lane).collect();
         let lanes = match form {
@@ -89,7 +96,7 @@ impl<'a> Picture<'a> {
             Bystanders::Full => thin::with_quiet_lanes(lanes, &bystanders),
         };
         transits.retain(|it| row_of(&lanes, it.message.from) != row_of(&lanes, it.message.to));
-        if context.network.share != NetworkShare::Nothing {
+        if !context.has_every_message() {
             transits.retain(|it| {
                 label.as_ref().is_some_and(|label| label.ids.contains(&it.message.id.0))
             });
@@ -125,7 +132,8 @@ impl<'a> Picture<'a> {
     /// Returns the rows of the sender and the receiver of each cut link that the gutter shows. The
     /// border between two sides of a partition stands for the links across it.
     pub(crate) fn cuts_in_gutter(&self) -> Vec<(usize, usize)> {
-        if self.context.network.share != NetworkShare::Nothing {
+        if self.context.network.share != NetworkShare::Nothing || self.context.hides(Layer::Traffic)
+        {
             return Vec::new();
         }
         let rows = |&(from, to): &(NodeId, NodeId)| self.row_of(from).zip(self.row_of(to));
@@ -153,6 +161,24 @@ impl<'a> Picture<'a> {
     pub(crate) fn is_narrated_command(&self, anchor: Anchor) -> bool {
         let entry = self.context.narrated.entry;
         !self.is_tight() && matches!(anchor, Anchor::Command(index) if Some(index) == entry)
+    }
+
+    pub(crate) fn choices(&self) -> &Look {
+        self.context.look
+    }
+
+    pub(crate) fn has_every_message(&self) -> bool {
+        self.context.has_every_message()
+    }
+
+    pub(crate) fn is_composed(&self) -> bool {
+        self.context.composition().is_some()
+    }
+
+    /// Returns whether an empty log or state machine says so. In free play it is blank, and a slide
+    /// adds nothing to that.
+    pub(crate) fn names_emptiness(&self) -> bool {
+        self.is_tight() && !self.is_composed()
     }
 
     pub(crate) fn is_tight(&self) -> bool {

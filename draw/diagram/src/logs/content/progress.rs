@@ -6,7 +6,7 @@ use crate::content::values::Value;
 use crate::context::Context;
 use crate::context::run::progress_of;
 use crate::request::inspected::Target;
-use crate::request::look::Layer;
+use crate::request::layers::Layer;
 use causes::why::Variable;
 use cluster::event::LogEvent;
 use cluster::view::{NodeView, ProgressView};
@@ -51,7 +51,7 @@ fn is_shown(context: &Context, follower: NodeId) -> bool {
         Depth::Paper if context.details.hides_paper_progress => is_named && !is_other,
         Depth::Paper => true,
     };
-    is_wanted && context.shows(Layer::Progress) && !context.hides_earlier_leader
+    is_wanted && context.shows(Layer::Progress)
 }
 
 impl Progress {

@@ -2,7 +2,7 @@
 
 use crate::content::labels;
 use crate::context::Context;
-use crate::request::look::Layer;
+use crate::request::layers::Layer;
 use cluster::view::{HostStage, Internals, MessageFields, NodeView, ReadyView};
 use i18n::{Key, args, keys};
 use raft_core::is_local_msg_target;
@@ -11,7 +11,10 @@ use raft_core::is_local_msg_target;
 /// Ready has passed its work to the storage threads, the line names their messages instead.
 pub(super) fn wordings(context: &Context, node: &NodeView) -> Vec<String> {
     let disclosure = context.disclosure;
-    let is_shown = context.is_etcd_view() && disclosure.leftovers && context.shows(Layer::Ready);
+    let is_shown = context.is_etcd_view()
+        && disclosure.leftovers
+        && context.shows(Layer::Ready)
+        && context.may_place(Layer::Ready);
     if !is_shown || is_known_idle(context, node) {
         return Vec::new();
     }

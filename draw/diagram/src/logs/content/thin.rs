@@ -25,7 +25,9 @@ pub(crate) enum Bystanders {
 /// Returns whether no lane may move, as during a goal or a repair. A thin line then opens
 /// only if a focus has made it.
 fn has_fixed_lanes(context: &Context) -> bool {
-    let is_fixed = context.is_anchored() || context.repair_scope().is_some();
+    let is_fixed = context.is_anchored()
+        || context.repair_scope().is_some()
+        || context.composition().is_some();
     is_fixed && !context.rules.is_focused
 }
 
@@ -149,7 +151,8 @@ fn thin_line(context: &Context, lane: Lane, others: Vec<Lane>, has_strip: bool) 
     let wordings = (1..=parts.len()).rev().map(|count| parts[..count].join(&comma)).collect();
     // During a repair or beside a focus, the headline can be about a thin line, and its
     // acknowledgement must show.
-    let is_in_repair = context.repair_scope().is_some();
+    let is_in_repair = context.repair_scope().is_some()
+        || context.composition().is_some() && !context.rules.is_focused;
     let is_narrated = is_in_repair || context.rules.is_focused;
     let [match_name, _] = caret_names(context.look.depth);
     let shows_match = has_strip && context.is_etcd_view() || is_narrated && lane.progress.is_some();

@@ -3,6 +3,8 @@ use crate::demand::Demand;
 use crate::demand::rules::Rules;
 use crate::geometry::PaneSize;
 use crate::geometry::scale::Scale;
+use crate::request::composition::Composition;
+use crate::request::layers::Layer;
 use sorting::SortWithKey;
 
 /// The minimum pane width for tall and medium lanes in free play, before scaling.
@@ -155,6 +157,15 @@ const FORMS: &[(Arrangement, &[PaneKind])] = &[
     (form(Low, Slim).or_scrolling(), &[TightColumn]),
 ];
 
+/// The forms in which the logs have the whole width, best first.
+const ABOVE_LOGS: &[Arrangement] = &[
+    form(Narrow, Full).with_deleted(),
+    form(Narrow, Flat).with_deleted(),
+    form(Narrow, Flat),
+    form(Narrow, Small).with_deleted(),
+    form(Narrow, Small),
+];
+
 pub(super) const FOLDINGS: [Folding; 4] =
     [Folding::Usual, Folding::Settled, Folding::Inessential, Folding::AllButNewest];
 
@@ -200,26 +211,36 @@ pub(super) fn candidates(pane: PaneKind, demand: &Demand) -> Vec<Arrangement> {
     let padding = if matches!(pane, WideTight | EnlargedTight) { CARD_PADDING } else { 0 };
     let mut widenings = vec![needed + padding, needed, 0];
     widenings.dedup();
-    let largest = if demand.log.hides_commands {
+    let largest = if demand.log.hides_commands || demand.hidden.has(Layer::Commands) {
         Small
     } else if demand.cells.are_low {
         Flat
     } else {
         Full
     };
+    // Without values and side panels, only the words of a `Progress` would take width from the
+    // logs, so they go above them.
+    let has_only_strips = demand.is_bare()
+        && demand.side.panels.is_empty()
+        && demand.lanes.iter().any(|lane| lane.progress);
+    let above_logs = if has_only_strips { ABOVE_LOGS } else { &[] };
     let mut forms = Vec::new();
     for folding in FOLDINGS {
-        for &(form, panes) in FORMS {
+        let of_pane = FORMS.iter().filter(|(_, panes)| panes.contains(&pane)).map(|(form, _)| form);
+        for &form in above_logs.iter().chain(of_pane) {
             let can_fold = folding == Folding::Usual || form.cell == Small;
             // An opened lane has no bottom row, so `Tall` would only repeat `Medium`.
             let is_repeated = demand.rules.is_storage && form.lane == Tall;
-            if !can_fold || is_repeated || form.cell > largest || !panes.contains(&pane) {
+            if !can_fold || is_repeated || form.cell > largest {
                 continue;
             }
             for &widening in widenings.iter().filter(|it| form.cell == Flat || **it == 0) {
                 forms.push(Arrangement { widening, folding, ..form });
             }
         }
+    }
+    if let Some(composition) = &demand.composition {
+        compose(&mut forms, pane, demand, composition);
     }
     if demand.cells.prefer_commands {
         forms.sort_with_key(|form| !form.cell.has_command());
@@ -229,6 +250,29 @@ pub(super) fn candidates(pane: PaneKind, demand: &Demand) -> Vec<Arrangement> {
     }
     let fitting = forms.iter().map(|form| Arrangement { scrolls: false, ..*form });
     fitting.chain(forms.iter().copied().filter(|form| form.scrolls)).collect()
+}
+
+/// Keeps the `forms` that have a place for all that a composition has, and for no more. A narrow
+/// pane cannot be read at a smaller scale, so it keeps only the rows and the entries.
+fn compose(
+    forms: &mut Vec<Arrangement>,
+    pane: PaneKind,
+    demand: &Demand,
+    composition: &Composition,
+) {
+    let needs_foot = demand.lanes.iter().any(|lane| lane.foot && lane.wal_rows == 0);
+    let is_complete = |form: &Arrangement| {
+        let has_rows = form.lane != Narrow || !needs_foot && demand.side.panels.is_empty();
+        has_rows && (demand.log.hides_commands || form.fits_command(demand.log.widest_command))
+    };
+    forms.retain(|form| {
+        form.folding == Folding::Usual && (pane == NarrowTight || is_complete(form))
+    });
+    let last = forms.len() - 1;
+    for (at, form) in forms.iter_mut().enumerate() {
+        form.has_deleted_row = composition.placed.has(Layer::Evidence);
+        form.scrolls |= at == last;
+    }
 }
 
 /// The room for a command in a flat cell that is not widened.

@@ -115,6 +115,25 @@ impl Columns {
         columns
     }
 
+    /// Returns the columns that have exactly these folds, as far as they are within the logs.
+    pub(super) fn with_folds(
+        demand: &Demand,
+        cell: Cell,
+        folds: &[Span],
+        ends: (i32, i32),
+    ) -> Self {
+        let mut columns = Columns::new(demand, cell, &[], ends);
+        let within = folds.iter().map(|&(first, last)| (first, last.min(columns.last)));
+        columns.folds = within.filter(|(first, last)| first <= last).collect();
+        let last_width = match columns.fold_at(columns.last) {
+            Some(_) => columns.fold_pitch + columns.arrow_room,
+            None => columns.last_width(),
+        };
+        columns.overflow = (columns.left(columns.last) + last_width - ends.1).max(0);
+        columns.limit = ends.1 + columns.overflow - END_MARGIN;
+        columns
+    }
+
     /// Adds columns up to the end of `log`, and folds the ranges in `runs` until they fit. Returns
     /// `None` if that is not enough.
     pub(super) fn extended(&self, log: &LogDemand, runs: &[Span]) -> Option<Self> {

@@ -115,6 +115,9 @@ impl LogRoom<'_> {
 
     /// The compacted indexes may be folded even if they are `kept`.
     fn columns_with(self, cell: Cell, kept: &IndexSet, boundaries: &Boundaries) -> Columns {
+        if let Some(composition) = &self.demand.composition {
+            return Columns::with_folds(self.demand, cell, &composition.folds, self.ends);
+        }
         let log = &self.demand.log;
         let mut runs = kept.gaps(log.last_entry);
         runs.retain(|(_, last)| *last > log.compacted);

@@ -173,7 +173,12 @@ impl Rows {
             CellSize::Flat => lane.quoted_width > Some(FLAT_COMMAND_WIDTH + arrangement.widening),
             CellSize::Small | CellSize::Slim => lane.quoted_width.is_some(),
         };
-        lane.foot &= arrangement.lane == LaneForm::Tall || lane.wal_rows > 0;
+        lane.foot &= match arrangement.lane {
+            _ if lane.wal_rows > 0 => true,
+            LaneForm::Tall => true,
+            LaneForm::Medium | LaneForm::Low => demand.composition.is_some(),
+            LaneForm::Narrow => false,
+        };
         let mut builder = Builder {
             demand,
             lane,

@@ -22,6 +22,9 @@ const SCALES: [Scale; 9] = [
     Scale(117),
     Scale::ONE,
 ];
+/// A composition can give up nothing, so that of a larger pane gets one of these.
+const REDUCED_SCALES: [Scale; 7] =
+    [Scale::ONE, Scale(90), Scale(80), Scale(70), Scale(60), Scale(50), Scale(40)];
 /// At this scale, the smallest text is 19 px. The Storage diagram has it on a projector.
 const STORAGE_IN_ROOM: i32 = 160;
 /// The Storage diagram is enlarged only to this width, which has seven entries and a side panel.
@@ -50,8 +53,17 @@ impl Scale {
         let (least, _) = limits(audience, own, size);
         let is_whole = |scale: &Scale| Layout::new(sample, size, *scale, None).is_whole(sample);
         let smaller = SCALES.into_iter().filter(|it| *it < least);
-        let mut enlarged = [least].into_iter().chain(smaller).filter(|it| Scale::ONE < *it);
-        enlarged.find(is_whole).unwrap_or(Scale::ONE)
+        let enlarged = [least].into_iter().chain(smaller).filter(|it| Scale::ONE < *it);
+        let reduced = if own.composition.is_some() { &REDUCED_SCALES[..] } else { &[] };
+        let has_commands = |scale: &Scale| {
+            own.cells.prefer_commands
+                && is_whole(scale)
+                && Layout::new(sample, size, *scale, None).arrangement.cell.has_command()
+        };
+        let with_commands = enlarged.clone().find(has_commands);
+        with_commands
+            .or_else(|| enlarged.chain(reduced.iter().copied()).find(is_whole))
+            .unwrap_or(Scale::ONE)
     }
 
     /// Starts from `Scale::least`, and returns the largest scale that changes no arrangement, side
@@ -70,7 +82,9 @@ impl Scale {
         }
         match own.rules {
             Rules { keeps_own_size: true, .. } => Scale::ONE,
-            Rules { is_storage: true, .. } => largest_for_storage(own, size, (base, most)),
+            Rules { is_storage: true, .. } if own.composition.is_none() => {
+                largest_for_storage(own, size, (base, most))
+            }
             Rules { is_tight: true, .. } => {
                 let limited_by = |most, card| largest_for_tight(card, size, (base, most));
                 cards.iter().chain([own]).fold(most, limited_by)
@@ -86,6 +100,7 @@ impl Scale {
 fn limits(audience: Audience, own: &Demand, size: PaneSize) -> (Scale, Scale) {
     let has_few_lanes = own.full_lane_count() <= MAX_LARGE_LANES;
     let (least, most) = match (audience, size.height >= LARGE_SCREEN_HEIGHT) {
+        (Audience::Desk, _) if own.is_bare() => (100, 200),
         (Audience::Desk, _) => (100, 150),
         (Audience::LargeType, _) => (117, 150),
         (Audience::Room, false) if own.rules.is_storage => (STORAGE_IN_ROOM, 200),
@@ -96,7 +111,9 @@ fn limits(audience: Audience, own: &Demand, size: PaneSize) -> (Scale, Scale) {
 }
 
 fn largest_for_steady(own: &Demand, size: PaneSize, (base, most): (Scale, Scale)) -> Scale {
-    let samples = SAMPLE_LOGS.map(|entries| own.with_entries(entries));
+    // A user who has hidden all values wants large cells more than room for a long log.
+    let lengths = if own.is_bare() { &SAMPLE_LOGS[..2] } else { &SAMPLE_LOGS };
+    let samples = Vec::from_iter(lengths.iter().map(|entries| own.with_entries(*entries)));
     let changes_nothing = |scale: &Scale| {
         samples.iter().all(|it| Look::new(it, size, *scale) == Look::new(it, size, base))
     };

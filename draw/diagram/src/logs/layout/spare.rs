@@ -1,4 +1,6 @@
 //! Distributes the width and height that an arrangement leaves unused.
+use super::arrangement::Arrangement;
+use super::folds::LogRoom;
 use super::rows::{MAX_GAP, Spacing};
 use super::{Layout, SIDE_WIDTH};
 use crate::demand::Demand;
@@ -15,6 +17,23 @@ const CAPTION_ROOM: i32 = 30;
 const FULL_LANE_WEIGHT: i32 = 8;
 
 impl Layout {
+    /// Widens the cells up to twice their width, as far as the demand asks and the logs keep their
+    /// folds.
+    pub(super) fn widen_cells(&mut self, demand: &Demand) {
+        let (ends, pitch) = ((self.words.log_x, self.side_x()), self.columns.cell.pitch);
+        let Some(count) = demand.cells.fill_with else { return };
+        let most = ((ends.1 - ends.0) / count.clamp(1, 1_000) as i32 - pitch).min(pitch);
+        for extra in (1..=most).rev() {
+            let widening = self.arrangement.widening + extra;
+            let arrangement = Arrangement { widening, ..self.arrangement };
+            let columns = LogRoom { demand, arrangement, ends }.reserved_columns();
+            if columns.fits() && columns.folds() == self.columns.folds() {
+                (self.arrangement, self.columns) = (arrangement, columns);
+                return;
+            }
+        }
+    }
+
     pub(super) fn widen_side(&mut self, demand: &Demand) {
         let free = self.side_x() - self.columns.right(self.columns.last) - CAPTION_ROOM;
         let needed = self.sides as i32 * (ROOMY_SIDE_WIDTH - SIDE_WIDTH);

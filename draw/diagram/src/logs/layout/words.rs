@@ -3,6 +3,7 @@
 use super::Room;
 use super::arrangement::{Arrangement, CellSize, LaneForm};
 use crate::demand::{Demand, Digits};
+use crate::request::layers::Layer;
 use font::DIGIT_WIDTH;
 
 /// The width of the icon before a value, such as the short bar before `committed`.
@@ -13,6 +14,8 @@ pub(crate) const STRIP_PADDING: i32 = 6;
 pub(crate) const STRIP_GAP: i32 = 18;
 /// The space at the end of an opened lane for the arrow of a move.
 pub(crate) const ARROW_ROOM: i32 = 16;
+/// The space to the left of lanes that have no gutter for messages.
+const MARGIN: i32 = 4;
 /// The least width of a narrow lane.
 pub(super) const MIN_NARROW_WIDTH: i32 = 270;
 /// The first column of a narrow lane follows the word `index` in the ruler.
@@ -113,6 +116,8 @@ pub(crate) struct Words {
     pub progress: Slots,
     /// The left edge of the first column.
     pub log_x: i32,
+    /// The room that the name of the WAL needs before that column, in a low lane.
+    pub wal_width: i32,
     /// Whether a tall lane's values are under its head and not beside it, which saves width.
     pub is_compact: bool,
     /// Whether a narrow lane has no line for the words of its `Progress`. They then take the room
@@ -138,7 +143,7 @@ impl Words {
         let has_many_routes = demand.lanes.len() > 3;
         let is_low_play = arrangement.lane == LaneForm::Low && !demand.rules.is_tight;
         let gutter = match (room.pane.is_column(), has_many_routes) {
-            _ if !demand.has_gutter => 4,
+            _ if !demand.has_gutter || demand.hidden.has(Layer::Traffic) => MARGIN,
             (true, false) => 24,
             (true, true) => 30,
             (false, true) if is_low_play && room.width < MIN_LOW_WIDTH_FOR_ROUTES => 28,
@@ -181,7 +186,8 @@ impl Words {
             opened_values: Slots::column(values_x),
             has_keys: true,
             progress: Slots::new([(first, 0), (second, 0), (first, 1), (second, 1)]),
-            log_x: (values_x + values_width).max(strip_end),
+            log_x: (values_x + values_width).max(strip_end).max(widths.head_end(head_x)),
+            wal_width: widths.wal,
             is_compact,
             is_dense: false,
             is_boxed: false,
@@ -211,6 +217,7 @@ impl Words {
             has_keys: true,
             progress,
             log_x,
+            wal_width: widths.wal,
             is_compact: false,
             is_dense: false,
             is_boxed: true,
@@ -227,9 +234,8 @@ impl Words {
         } else {
             // The Paper view has only one column of values. The second column's width is kept if
             // the ruler needs it for the client.
-            let has_client = !demand.rules.is_tight || demand.has_client;
             let has_room = pane_width >= MIN_WIDTH_FOR_CLIENT;
-            let x = if has_client && has_room { first + ETCD_VALUES[0] } else { first };
+            let x = if demand.has_client && has_room { first + ETCD_VALUES[0] } else { first };
             ([0, 0, 0, 1].map(|line| (x, line)), x + committed.max(applied))
         };
         let progress = Slots::flowing(widths.progress, gutter + STRIP_PADDING, i32::MAX);
@@ -243,7 +249,8 @@ impl Words {
             opened_values: Slots::low_opened(first, first, committed),
             has_keys: true,
             progress,
-            log_x: values_end.max(strip_end),
+            log_x: values_end.max(strip_end).max(widths.head_end(head_x)),
+            wal_width: widths.wal,
             is_compact: false,
             is_dense: false,
             is_boxed: false,
@@ -254,7 +261,11 @@ impl Words {
     /// `nextIndex` do too if there is still room.
     fn narrow(demand: &Demand, widths: &Widths, end: i32) -> Option<Self> {
         let is_tight = demand.has_etcd_values && end < MIN_ROOMY_NARROW_WIDTH;
-        let gutter = if is_tight { 20 } else { 24 };
+        let gutter = match is_tight {
+            _ if demand.hidden.has(Layer::Traffic) => MARGIN,
+            true => 20,
+            false => 24,
+        };
         let head_x = gutter + 31;
         let role_end = head_x + ROLE_WIDTH + widths.term_extra;
         let roomy_x = head_x + NARROW_HEAD_WIDTH + widths.term_extra;
@@ -268,6 +279,7 @@ impl Words {
             has_keys: false,
             progress: Slots::flowing(widths.progress, gutter + STRIP_PADDING, end - 2),
             log_x: NARROW_LOG_X,
+            wal_width: widths.wal,
             is_compact: false,
             is_dense: false,
             is_boxed: false,
@@ -276,7 +288,7 @@ impl Words {
         if demand.has_etcd_values {
             let (first, second) = (storage.max(committed), unstable.max(applied));
             words.has_keys = roomy_x + first + second <= end;
-            let bare = |width: i32| width - KEY_WIDTH + 2;
+            let bare = |width: i32| (width - KEY_WIDTH + 2).max(0);
             let dense_x = end - bare(first) - bare(second);
             // A goal keeps all words of a `Progress`, because its text can name any of them.
             let is_steady = !demand.rules.is_tight && demand.rules.anchored_entries.is_none();
@@ -292,19 +304,20 @@ impl Words {
                 let mut widths = widths.values.map(bare);
                 // A focus has the height for a second line, which must not appear in mid-run.
                 let has_spare_height = demand.rules.is_focused && !demand.rules.is_storage;
-                if is_tight && demand.digits.first_index == 1 && !has_spare_height {
+                let has_all = demand.values == [true; 4];
+                if is_tight && has_all && demand.digits.first_index == 1 && !has_spare_height {
                     widths[0] -= DIGIT_WIDTH + EDGE_ROOM;
                     widths[3] -= WORD_GAP - EDGE_ROOM;
                 }
                 Slots::flowing(widths, gutter + 3, end)
             };
             words.is_dense |= demand.rules.is_storage;
-            let saved = if words.has_keys { 0 } else { KEY_WIDTH - 2 };
-            let widths = [bare(storage), 0, committed - saved, applied - saved];
+            let own = |width| if words.has_keys { width } else { bare(width) };
+            let widths = [bare(storage), 0, own(committed), own(applied)];
             words.opened_values = Slots::flowing(widths, gutter + 3, end - ARROW_ROOM);
             words.opened_values.slots[1] = words.opened_values.slots[0];
         } else {
-            let values_width = committed.max(applied) - KEY_WIDTH + 2;
+            let values_width = (committed.max(applied) - KEY_WIDTH + 2).max(0);
             let progress_x = end - 2 - widths.progress[2];
             let has_strips = demand.lanes.iter().any(|lane| lane.progress);
             let mut values_end = end;
@@ -329,6 +342,7 @@ struct Widths {
     progress: [i32; 4],
     /// The extra width of the head for a term with many digits.
     term_extra: i32,
+    wal: i32,
 }
 
 impl Widths {
@@ -337,8 +351,13 @@ impl Widths {
         let beyond = |digits: usize, usual: i32| (digits as i32 - usual).max(0) * DIGIT_WIDTH;
         let (index, window) = (beyond(index, 2), 2 * beyond(inflights, 1));
         let values = if demand.has_etcd_values { ETCD_VALUES } else { PAPER_VALUES };
-        let progress = if demand.is_etcd { ETCD_PROGRESS } else { PAPER_PROGRESS };
-        // A field that the view does not show keeps a width of 0.
+        let values = std::array::from_fn(|at| if demand.values[at] { values[at] } else { 0 });
+        let progress = match demand.is_etcd {
+            _ if demand.hidden.has(Layer::Progress) => [0; 4],
+            true => ETCD_PROGRESS,
+            false => PAPER_PROGRESS,
+        };
+        // A field that is not shown keeps a width of 0.
         let widened = |widths: [i32; 4], extras: [i32; 4]| {
             std::array::from_fn(|at| if widths[at] == 0 { 0 } else { widths[at] + extras[at] })
         };
@@ -346,6 +365,12 @@ impl Widths {
             values: widened(values, [2 * index, index, index, index]),
             progress: widened(progress, [0, window, index, index]),
             term_extra: beyond(term, 4),
+            wal: ETCD_VALUES[3] + index,
         }
+    }
+
+    /// Returns where the logs can start after a head that has no values beside it.
+    fn head_end(&self, head_x: i32) -> i32 {
+        head_x + ROLE_WIDTH + self.term_extra + WORD_GAP
     }
 }

@@ -86,10 +86,12 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
     if let Some(y) = placed.rows.ready {
         let at = Point::new(placed.layout.columns.x, y);
         let mut texts = lane.ready.iter().map(|words| Text::start(words, Font::PLAIN, at));
-        // In an opened lane, the line makes way for the arrow of a move.
-        let text = match lane.places {
-            Some(_) => texts.find_map(|text| canvas.nearest_free(text, placed.layout.words.head_x)),
-            None => canvas.first_free(texts),
+        // In an opened lane, the line makes way for the arrow of a move. A composition must not
+        // lose it, however narrow its logs are.
+        let text = if lane.places.is_some() || placed.picture.is_composed() {
+            texts.find_map(|text| canvas.nearest_free(text, placed.layout.words.head_x))
+        } else {
+            canvas.first_free(texts)
         };
         add_ready(canvas, placed, text);
     }

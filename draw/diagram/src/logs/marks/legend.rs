@@ -14,30 +14,54 @@ use crate::content::style::Tone;
 use crate::context::Context;
 use crate::geometry::scale::Scale;
 use crate::geometry::{Point, Rect};
-use crate::logs::content::legend::{Topic, topics};
+use crate::logs::content::legend::{Topic, of_layer, topics};
 use crate::logs::layout::arrangement::CellSize;
 use crate::marks::drawing::Drawing;
-use crate::marks::mark::{Group, Role, Text};
+use crate::marks::mark::{Group, Role, Text, ink};
 use crate::marks::symbol::Symbol;
 use crate::request::Request;
+use crate::request::layers::{Layer, Layers};
 use font::Font;
 
 /// The size of a sample.
 const AREA: Rect = Rect::new(0, 0, 36, 26);
 const CENTRE: Point = Point::new(18, 13);
 
-/// Samples with their explanations.
-pub type LegendItems = Vec<(Drawing, String)>;
+#[derive(Clone, Debug, PartialEq)]
+pub struct Legend {
+    pub switches: Vec<LayerSwitch>,
+    /// The samples of the other marks that the diagram can show, with their explanations.
+    pub marks: Vec<(Drawing, String)>,
+}
 
-/// Returns a legend item for every mark that the diagram can show in this run and view.
-pub fn all(request: &Request) -> LegendItems {
-    let drawing = |topic| Drawing {
-        width: AREA.width,
-        height: AREA.height,
-        scale: Scale::ONE,
-        groups: vec![sample(topic)],
-    };
-    topics(&Context::new(request)).into_iter().map(|(topic, text)| (drawing(topic), text)).collect()
+#[derive(Clone, Debug, PartialEq)]
+pub struct LayerSwitch {
+    pub layer: Layer,
+    pub sample: Drawing,
+    pub name: String,
+    pub meaning: String,
+    pub is_shown: bool,
+}
+
+impl Legend {
+    /// Returns the legend of a picture, with a switch for each of the `offered` layers.
+    pub fn new(request: &Request, offered: Layers) -> Self {
+        let (context, mut switches) = (&Context::new(request), Vec::new());
+        let mut topics = topics(context);
+        for layer in offered.iter() {
+            let Some((topic, name, meaning)) = of_layer(context, layer) else { continue };
+            topics.retain(|(other, _)| *other != topic);
+            let is_shown = context.shows(layer);
+            switches.push(LayerSwitch { layer, sample: drawing(topic), name, meaning, is_shown });
+        }
+        let marks = topics.into_iter().map(|(topic, text)| (drawing(topic), text)).collect();
+        Legend { switches, marks }
+    }
+}
+
+fn drawing(topic: Topic) -> Drawing {
+    let groups = vec![sample(topic)];
+    Drawing { width: AREA.width, height: AREA.height, scale: Scale::ONE, groups }
 }
 
 fn sample(topic: Topic) -> Group {
@@ -99,6 +123,16 @@ fn sample(topic: Topic) -> Group {
             plain.line("partition-border", corners.collect())
         }
         Topic::Marker(kind, style) => marker(plain, kind, style),
+        Topic::Command => plain.text(ink::STRONG, Text::centred("x=1", Font::BOLD, CENTRE)),
+        Topic::HardState => plain.text(ink::SOFT, Text::centred("Vote", Font::PLAIN, CENTRE)),
+        Topic::Ready => plain.text(ink::SOFT, Text::centred("Ready", Font::PLAIN, CENTRE)),
+        Topic::Code => plain.text(ink::SOFT, Text::centred("fn", Font::BOLD, CENTRE)),
+        Topic::Carets => {
+            let [matched, next] = [11, 25].map(|x| Point::new(x, CENTRE.y));
+            plain.symbol(CARETS[0], Symbol::Caret, matched).symbol(CARETS[1], Symbol::Caret, next)
+        }
+        Topic::Earlier => sample(Topic::Deleted),
+        Topic::Traffic => marker(plain, MarkerKind::Pointer, MessageStyle::Request),
     }
 }
 

@@ -42,7 +42,7 @@ pub(crate) fn draw(canvas: &mut Canvas, placed: Placed) {
 /// On a card, writes that a log is empty, because a blank lane would not look like a log.
 pub(crate) fn draw_emptiness(canvas: &mut Canvas, placed: Placed) {
     let (picture, lane, columns) = (placed.picture, placed.lane, &placed.layout.columns);
-    if !picture.is_tight()
+    if !picture.names_emptiness()
         || lane.log.1 > 0
         || lane.places.is_some()
         || placed.rows.cell_height == 0

@@ -13,6 +13,7 @@ use crate::logs::layout::words::STRIP_GAP;
 use crate::marks::canvas::Canvas;
 use crate::marks::mark::{Group, Role, Target, Text, ink};
 use crate::request::highlights::Highlight;
+use crate::request::layers::Layers;
 use font::{DIGIT_WIDTH, Font};
 use i18n::{args, keys};
 use raft_core::Index;
@@ -24,6 +25,8 @@ const SIGN_WIDTH: i32 = 17;
 /// The height of an index's or a range's click target.
 const TARGET_HEIGHT: i32 = 16;
 const LEGEND_LINK_WIDTH: i32 = 48;
+/// The further width of that link while it counts the hidden layers.
+const HIDDEN_COUNT_WIDTH: i32 = 24;
 
 pub(super) fn draw(picture: &Picture, layout: &Layout) -> Canvas {
     let (ruler, end) = (&layout.ruler, layout.side_x());
@@ -50,7 +53,9 @@ pub(super) fn draw(picture: &Picture, layout: &Layout) -> Canvas {
 /// Returns the area of the link to the legend, which starts the line of the keys.
 pub(super) fn legend_link(picture: &Picture, layout: &Layout) -> Option<Rect> {
     let top = layout.ruler.key? - TARGET_HEIGHT / 2;
-    picture.has_legend_link.then(|| Rect::new(MARGIN, top, LEGEND_LINK_WIDTH, TARGET_HEIGHT))
+    let has_count = picture.choices().hidden != Layers::NONE;
+    let width = LEGEND_LINK_WIDTH + if has_count { HIDDEN_COUNT_WIDTH } else { 0 };
+    picture.has_legend_link.then(|| Rect::new(MARGIN, top, width, TARGET_HEIGHT))
 }
 
 fn draw_folds(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
@@ -144,7 +149,7 @@ fn draw_keys_and_client(canvas: &mut Canvas, picture: &Picture, layout: &Layout)
         canvas.add(client);
     }
     for (id, text) in texts {
-        if !canvas.is_taken(text.area) {
+        if text.area.right() <= layout.side_x() && !canvas.is_taken(text.area) {
             canvas.add(Group::new(Role::Key, id).text(ink::FAINT, text));
         }
     }

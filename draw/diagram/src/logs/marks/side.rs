@@ -213,7 +213,7 @@ impl Column<'_> {
                 .variant(variant)
                 .title(&machine.description)
                 .rect("machine__box", Rect::around(at, SHAPE_WIDTH / 2, height / 2), 8);
-            if self.picture.is_tight() && machine.values.is_empty() && !machine.is_lost {
+            if self.picture.names_emptiness() && machine.values.is_empty() && !machine.is_lost {
                 let word = self.picture.locale.get(keys::PICTURE_MACHINE_EMPTY);
                 group = group.text(ink::SOFT, Text::centred(word, Font::PLAIN, at));
             }

@@ -3,7 +3,7 @@ use crate::content::labels;
 use crate::content::palette::Palette;
 use crate::content::style::Hue;
 use crate::context::Context;
-use crate::request::look::Layer;
+use crate::request::layers::Layer;
 use causes::evidence::{Decision, Outcome, Part};
 use cluster::event::{Event, NodeEvent};
 use cluster::view::NodeView;

@@ -7,7 +7,7 @@ use crate::content::style::RoleStyle;
 use crate::content::values::Value;
 use crate::context::Context;
 use crate::request::inspected::Target;
-use crate::request::look::Layer;
+use crate::request::layers::Layer;
 use causes::why::Variable;
 use cluster::event::{Event, NodeEvent};
 use cluster::rule::Rule;

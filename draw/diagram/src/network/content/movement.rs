@@ -11,8 +11,8 @@ use crate::context::traffic::MessageState;
 use crate::context::traffic::Schedule;
 use crate::context::traffic::Traffic;
 use crate::context::traffic::Transit;
-use crate::request::look::Layer;
-use crate::request::look::Layers;
+use crate::request::layers::Layer;
+use crate::request::look::Look;
 use cluster::view::NodeView;
 use i18n::Locale;
 use raft_core::{MessageType, NodeId};
@@ -44,7 +44,7 @@ pub(crate) struct Flight {
 impl Movement {
     /// Returns the movement at the current step of a playing run. Unlike a whole diagram, it is
     /// cheap enough for every frame.
-    pub fn of_playing_run(run: &Timeline, locale: Locale, layers: Layers) -> Self {
+    pub fn of_playing_run(run: &Timeline, locale: Locale, look: &Look) -> Self {
         let lab = run.lab();
         let (nodes, messages) = (lab.node_summaries(), lab.messages());
         let traffic = Traffic { is_moving: true, ..Traffic::new(run) };
@@ -53,14 +53,15 @@ impl Movement {
             nodes: &nodes,
             palette: &Palette::of_logs(&nodes, lab, []),
             probe: lab.probe(),
-            shows_commands: layers.has(Layer::Commands),
+            shows_commands: look.shows(Layer::Commands),
         };
         let (heartbeats, others): (Vec<_>, Vec<_>) =
             messages.iter().partition(|it| it.kind.is_heartbeat());
         let mut drawn = [others, heartbeats].concat();
         drawn.truncate(MAX_IN_NETWORK);
-        let transits = traffic.transits(&drawn);
-        let has_timer = |node: &&NodeView| layers.has(Layer::Election) && !node.is_learner;
+        let mut transits = traffic.transits(&drawn);
+        transits.retain(|_| !look.hidden.has(Layer::Traffic));
+        let has_timer = |node: &&NodeView| look.shows(Layer::Election) && !node.is_learner;
         Movement {
             flights: transits.iter().map(|it| Flight::new(it, &traffic, &writer)).collect(),
             timers: timers(nodes.iter().filter(has_timer)),

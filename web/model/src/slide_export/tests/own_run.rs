@@ -38,7 +38,7 @@ fn a_new_slide_leaves_the_earlier_ones_as_they_are_and_fits_its_pane() {
         store.reduce(Command::CauseRejection);
         for _ in 0..added {
             store.repeat(2, Time::Step);
-            store.reduce(Lecture::Add(Addition::Screen));
+            store.act(Lecture::Add(Addition::Screen));
         }
         printed_logs(&mut store)
     });
@@ -48,17 +48,17 @@ fn a_new_slide_leaves_the_earlier_ones_as_they_are_and_fits_its_pane() {
 }
 
 #[test]
-fn a_slide_has_large_text_the_commands_and_thin_lines_for_the_nodes_that_it_is_not_about() {
+fn a_slide_of_only_the_subject_has_large_text_and_the_commands() {
     let mut store = own_run();
     store.reduce(Command::CauseRejection);
     for _ in 0..8 {
         store.reduce(Time::Step);
-        store.reduce(Lecture::Add(Addition::Screen));
+        store.reduce(crate::action::Select::OnlySubject);
+        store.act(Lecture::Add(Addition::Screen));
     }
     for (slide, logs) in printed_logs(&mut store).iter().enumerate() {
-        assert!(logs.scale >= diagram::Scale(150), "{slide}: {:?}", logs.scale);
+        assert!(logs.scale >= diagram::Scale(117), "{slide}: {:?}", logs.scale);
         assert!(logs.arrangement.cell.has_command(), "{slide}: {:?}", logs.arrangement);
-        assert!(logs.lanes.iter().any(|lane| lane.head.is_thin), "{slide}");
     }
 }
 
@@ -79,7 +79,7 @@ fn a_slide_keeps_the_drawing_of_its_tab_on_screen_on_paper_and_in_a_picture() {
     for tab in [Tab::Progress, Tab::Node, Tab::History] {
         store.reduce(Time::Back);
         store.reduce(View::OpenTab(tab));
-        store.reduce(Lecture::Add(Addition::Screen));
+        store.act(Lecture::Add(Addition::Screen));
     }
     let shown = [0, 1, 2].map(|index| {
         store.reduce(Lecture::OpenSaved(1, index));
@@ -103,7 +103,7 @@ fn a_slide_also_shows_commands_that_need_wider_cells() {
     );
     store.reduce(Time::End);
     store.reduce(View::OpenTab(Tab::Progress));
-    store.reduce(Lecture::Add(Addition::Screen));
+    store.act(Lecture::Add(Addition::Screen));
     let leader = store.run.leader().unwrap();
     let cells = printed_logs(&mut store)[0].lane(leader).words(Role::Cell);
     assert!(

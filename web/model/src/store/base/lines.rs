@@ -3,6 +3,7 @@
 //! Each line has a name, a space and a value. A reader ignores the names that it does not know, and
 //! takes a missing or invalid value for the default.
 
+use diagram::request::layers::{Layer, Layers};
 use std::fmt::{Debug, Display, Write};
 use std::str::FromStr;
 
@@ -29,6 +30,13 @@ impl LineWriter {
     pub(crate) fn numbers(&mut self, name: &str, numbers: &[u64]) {
         if !numbers.is_empty() {
             self.value(name, &Vec::from_iter(numbers.iter().map(u64::to_string)).join(" "));
+        }
+    }
+
+    /// Writes nothing if there are no layers.
+    pub(crate) fn layers(&mut self, name: &str, layers: Layers) {
+        if layers != Layers::NONE {
+            self.value(name, &layers.words());
         }
     }
 
@@ -82,6 +90,10 @@ impl<'a> Lines<'a> {
     pub(crate) fn numbers(&self, name: &'a str) -> Vec<u64> {
         let words = self.value(name).unwrap_or_default().split(' ');
         words.filter_map(|word| word.parse::<u32>().ok()).map(u64::from).collect()
+    }
+
+    pub(crate) fn layers(&self, name: &'a str) -> Layers {
+        self.value(name).unwrap_or_default().split(',').filter_map(Layer::from_word).collect()
     }
 
     /// Returns the one of the `variants` that a line names.

@@ -14,6 +14,7 @@ use crate::typed::shorten;
 use activity::lecture::LectureLink;
 use activity::{PracticeLink, ResultLink};
 use course::link::Link;
+use diagram::request::layers::Layers;
 use diagram::request::look::Diagram;
 use predict::Kinds;
 use raft_core::ProbeStrategy;
@@ -22,14 +23,14 @@ use script::library::{DEFAULT_NODES, DEFAULT_SEED};
 use std::ops::RangeInclusive;
 use values::{
     invalid_choice, locale_tags, misspelling_notice, notice_args, option_error, parse_bool,
-    parse_diagram, parse_focus, parse_fraction, parse_link, parse_nodes, parse_path, parse_predict,
-    parse_steps, practice_notice, speed_exponent,
+    parse_diagram, parse_focus, parse_fraction, parse_layers, parse_link, parse_nodes, parse_path,
+    parse_predict, parse_steps, practice_notice, speed_exponent,
 };
 
 /// The documented option names, used to suggest a correction for a misspelled one. `tab`, `call`,
 /// `field` and `caption` are left out, because they resemble parameters that other sites add, such
 /// as `tag`.
-const NAMES: [&str; 24] = [
+const NAMES: [&str; 25] = [
     "nodes",
     "seed",
     "scenario",
@@ -53,6 +54,7 @@ const NAMES: [&str; 24] = [
     "practice",
     "diagram",
     "focus-nodes",
+    "hide",
     "figure",
 ];
 /// The documented options with which the page still opens on the start page.
@@ -97,11 +99,12 @@ impl Inspection {
     }
 }
 
-/// The options `diagram` and `focus-nodes`.
+/// The options `diagram`, `focus-nodes` and `hide`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct DiagramOptions {
     pub diagram: Option<Diagram>,
     pub focus: Option<Vec<u64>>,
+    pub hidden: Layers,
 }
 
 /// The options `figure` and `caption`.
@@ -336,7 +339,9 @@ impl Options {
                 self.start = Some(Start::Step(step));
             }
             "tab" | "call" | "field" => self.set_inspection(name, value)?,
-            "diagram" | "focus-nodes" | "figure" | "caption" => self.set_picture(name, value)?,
+            "diagram" | "focus-nodes" | "hide" | "figure" | "caption" => {
+                self.set_picture(name, value)?
+            }
             "panes" => self.set_panes(value)?,
             "controls" => self.set_controls(value)?,
             "readonly" => self.embed.readonly = parse_bool(name, value)?,
@@ -372,6 +377,7 @@ impl Options {
         match name {
             "diagram" => self.picture.diagram = parse_diagram(value)?,
             "focus-nodes" => self.picture.focus = parse_focus(value)?,
+            "hide" => self.picture.hidden = parse_layers(value)?,
             "caption" => value.clone_into(&mut self.figure.caption),
             _ if value == "false" => {}
             _ => {

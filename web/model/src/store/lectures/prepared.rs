@@ -35,6 +35,6 @@ fn captioned_run(script: &str, locale: Locale) -> Option<Item> {
         simulator: played.timeline.lab().version() as u64,
         is_etcd_view: false,
     };
-    let marks = MarkNote::all_of(&played).into_iter().filter_map(captioned);
+    let marks = MarkNote::all_of(&played, &[]).into_iter().filter_map(captioned);
     Some(Item::Run(Rc::new(run), marks.collect()))
 }

@@ -5,7 +5,9 @@ use crate::subject::{Layer, Layers, Subject};
 use activity::lecture::Mark;
 use causes::evidence::{Kind, Query};
 use diagram::Request;
+use diagram::request::composition::Composition;
 use diagram::request::moment::Earlier;
+use diagram::request::room::Fit;
 use raft_core::{Index, NodeId};
 
 /// Lecture links refer to layers by their index in this list, so add new layers at the end.
@@ -24,7 +26,13 @@ const LAYERS: &[Layer] = &[
     Layer::Legend,
     Layer::Pace,
     Layer::SequenceDiagram,
+    Layer::Commands,
 ];
+/// The layers that a lesson's slide has unless they are hidden, because earlier releases had them.
+pub(in crate::store) const UNLISTED: [Layer; 4] =
+    [Layer::Unstable, Layer::HardState, Layer::Evidence, Layer::Code];
+/// No pane has this many columns, so a composition with more is damaged.
+const MAX_COLUMNS: Index = 500;
 
 /// What a diagram illustrates, as far as that follows from a lesson or from the marks of a run.
 #[derive(Clone, Default)]
@@ -38,6 +46,8 @@ pub(in crate::store) struct Illustrated {
     /// The shown layers and the subject of a lesson's card.
     pub lesson: Option<(Layers, Subject)>,
     pub drawing: Option<TabDrawing>,
+    /// That of the lanes on the screen.
+    pub composition: Option<Composition>,
 }
 
 /// Reads the lines of a captioned step, in the form of any release.
@@ -96,6 +106,12 @@ impl Illustrated {
             lines.numbers("indexes", &subject.indexes);
             lines.numbers("entries", &subject.entries);
         }
+        if let Some(Composition { thin, folds, placed }) = &self.composition {
+            lines.flag("composed", true);
+            lines.numbers("thin", thin);
+            lines.numbers("folds", &Vec::from_iter(folds.iter().flat_map(|it| [it.0, it.1])));
+            lines.layers("placed", *placed);
+        }
         match self.drawing {
             Some(TabDrawing::States(node)) => lines.value("states", &node),
             Some(TabDrawing::Inside(node)) => lines.value("inside", &node),
@@ -114,6 +130,22 @@ impl Illustrated {
 
 fn layer_numbers(layers: Layers) -> Vec<u64> {
     (0..).zip(LAYERS).filter(|(_, layer)| layers.has(**layer)).map(|(at, _)| at).collect()
+}
+
+/// Reads the composition of logs up to the index `longest`.
+fn composition(lines: Lines, longest: Index) -> Option<Composition> {
+    let ends = lines.numbers("folds");
+    let folds = Vec::from_iter(ends.as_chunks().0.iter().map(|&[first, last]| (first, last)));
+    let is_ordered = ends.is_sorted()
+        && ends.first() != Some(&0)
+        && folds.windows(2).all(|pair| pair[0].1 < pair[1].0);
+    if !lines.flag("composed") || !is_ordered {
+        return None;
+    }
+    let folded: Index =
+        folds.iter().map(|(first, last)| (longest.min(*last) + 1).saturating_sub(*first)).sum();
+    let (thin, placed) = (lines.numbers("thin"), lines.layers("placed"));
+    (longest - folded <= MAX_COLUMNS).then_some(Composition { thin, folds, placed })
 }
 
 impl<'a> StoredView<'a> {
@@ -145,7 +177,7 @@ impl<'a> StoredView<'a> {
 
     /// Returns the layers that the lesson showed, if the step was added in one.
     pub(crate) fn lesson_layers(self) -> Option<Layers> {
-        self.number("layers").map(|_| self.layers("layers"))
+        self.number("layers").map(|_| self.layers("layers").union(Layers::of(UNLISTED)))
     }
 
     /// Returns the query for the slide's evidence, based on the query for its step's headline.
@@ -160,8 +192,9 @@ impl<'a> StoredView<'a> {
         }
     }
 
-    /// Restores the stored subject and selection. The user's current selection takes precedence.
-    pub(crate) fn restore(self, request: &mut Request, has_selected_node: bool) {
+    /// Restores the stored subject, selection and composition. The user's `current` selection takes
+    /// precedence.
+    pub(crate) fn restore(self, request: &mut Request, current: &Selection) {
         let members = request.run.lab().node_summaries();
         let exists = |id: &NodeId| members.iter().any(|node| node.id == *id);
         let nodes = |name| {
@@ -185,9 +218,17 @@ impl<'a> StoredView<'a> {
                 ..std::mem::take(&mut request.subject)
             };
         }
-        let selection = Selection::read(Lines(&self.0.join("\n")));
+        let text = self.0.join("\n");
+        let selection = Selection::read(Lines(&text));
+        let is_unchanged = current.diagram == selection.diagram
+            && current.expanded.is_none()
+            && request.selection.shown_nodes.is_none();
+        let longest = members.iter().map(|node| node.log.last).max().unwrap_or(0);
+        if is_unchanged && let Some(composition) = composition(Lines(&text), longest) {
+            request.room.fit = Fit::Composed(composition);
+        }
         request.selection.message = request.selection.message.or(selection.message);
-        if !has_selected_node {
+        if !current.is_user_selected {
             let node = selection.node.filter(exists);
             request.selection.preferred_leader = if selection.has_acted { None } else { node };
         }

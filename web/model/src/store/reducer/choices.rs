@@ -67,7 +67,8 @@ impl Store {
 
     /// Opens the Why panel for the step that was asked about, and stays at the current one.
     fn ask_again(&mut self, why: WhyChoice) {
-        let WhyChoice { watch, position, selected_row } = why;
+        let WhyChoice { watch, position, selected_row, shows_chain } = why;
+        self.run.panels.shows_why_chain = shows_chain;
         let here = self.position();
         // A later step of a lesson could reveal an answer.
         if self.screen().in_lesson() && position > here || self.run.node(watch.node).is_none() {

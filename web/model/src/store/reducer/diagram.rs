@@ -1,4 +1,4 @@
-//! Handles the choice of the diagram and of its focus.
+//! Handles the choice of the diagram, of its focus and of its layers.
 
 use crate::action::StartAction;
 use crate::i18n::keys;
@@ -6,8 +6,8 @@ use crate::store::Store;
 use crate::store::base::diagram_choice::DiagramChoice;
 use crate::store::base::notice::NoticeKind;
 use crate::store::base::options::DiagramOptions;
-use crate::store::base::prefs::{Depth, Tab};
-use crate::subject::Diagram;
+use crate::store::base::prefs::Depth;
+use crate::subject::{Diagram, Layer, Layers};
 use raft_core::NodeId;
 
 impl Store {
@@ -38,21 +38,27 @@ impl Store {
         }
     }
 
+    pub(super) fn keep_only_subject(&mut self) {
+        let needed = self.screen().layers_of_subject().union(Layers::of([Layer::Code]));
+        self.diagram_choice().hidden = Layers::SWITCHABLE.without(needed);
+    }
+
     /// Shows the diagram that suits a demonstration. The Paper view has no Storage.
     pub(super) fn prepare_demonstration(&mut self, demonstration: StartAction) {
         self.selection.diagram = None;
-        if demonstration == StartAction::FollowProposal {
-            self.view.prefs.tabs.choose(Tab::Network);
-            if self.screen().depth() == Depth::Etcd {
-                self.choose_diagram(Diagram::Storage);
-            }
+        if demonstration != StartAction::Reconnect && self.screen().depth() == Depth::Etcd {
+            self.choose_diagram(Diagram::Storage);
         }
     }
 
-    /// Applies the options `diagram` and `focus-nodes`, and warns of a node that the run lacks.
+    /// Applies the options `diagram`, `hide` and `focus-nodes`, and warns of a node that the run
+    /// lacks.
     pub(super) fn apply_diagram_options(&mut self, options: DiagramOptions) {
         if let Some(diagram) = options.diagram {
             self.choose_diagram(diagram);
+        }
+        if options.hidden != Layers::NONE {
+            self.diagram_choice().hidden = options.hidden;
         }
         let Some(mut focus) = options.focus else { return };
         let exists = |node: &NodeId| self.run.timeline.chronicle().nodes().any(|it| it == *node);

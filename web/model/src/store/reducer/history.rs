@@ -197,9 +197,9 @@ impl Store {
             (self.selection.node, self.selection.has_acted) = (stashed.selected_node, true);
         }
         self.selection.source.is_open = false;
-        // The diagram stays, but its focus and its probe were about the other run.
+        // The diagram and its layers stay, but its focus and its probe were about the other run.
         self.selection.diagram =
-            self.selection.diagram.take().map(|it| DiagramChoice::of(it.diagram));
+            self.selection.diagram.take().map(|it| DiagramChoice::with_layers_of(it.diagram, &it));
         self.view.prefs.tabs.follow_run();
         self.player().show_position();
         before

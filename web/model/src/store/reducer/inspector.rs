@@ -77,6 +77,7 @@ impl Store {
                 // reveal answers.
                 let asked = self.run.panels.why.as_ref().and_then(|answer| answer.horizon);
                 let horizon = self.screen().in_lesson().then(|| asked.unwrap_or(self.position()));
+                self.run.panels.shows_why_chain &= self.run.panels.why.is_some();
                 self.inspector().ask(watch, horizon);
             }
             Why::Define(named) if self.screen().offers_why() => self.inspector().define(named),
@@ -84,6 +85,7 @@ impl Store {
             Why::Adjacent(direction) => self.inspector().ask_at_adjacent_change(direction),
             Why::Row(row) => self.inspector().choose_row(row),
             Why::Stop(stop) => self.inspector().open_stop(stop),
+            Why::ToggleChain => self.run.panels.shows_why_chain ^= true,
             Why::More => self.run.panels.why.iter_mut().for_each(Answer::show_more),
             Why::Continue => self.run.panels.why.iter_mut().for_each(Answer::advance),
             Why::Close => self.run.close_why(),

@@ -123,7 +123,7 @@ impl Store {
 
     fn split(&mut self) -> Parts<'_> {
         let screen = self.screen();
-        let (depth, offers) = (screen.depth(), screen.offers);
+        let (shown, offers) = (screen.shown(), screen.offers);
         let (view, lesson) = (&mut self.view, self.study.lesson.as_ref());
         Parts {
             player: Player {
@@ -134,7 +134,8 @@ impl Store {
                 panel: &mut view.panel,
                 task: None,
                 is_turning_card: lesson.is_some_and(|lesson| lesson.pending_card.is_some()),
-                depth,
+                depth: shown.depth,
+                shown,
                 stop: view.prefs.stop,
                 selected_message: self.selection.message,
                 locale: view.prefs.locale,

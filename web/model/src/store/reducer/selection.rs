@@ -3,6 +3,7 @@
 use crate::action::{LinkChoice, Panel, Select};
 use crate::store::Store;
 use crate::store::base::prefs::Tab;
+use crate::subject::Layers;
 
 impl Store {
     pub(super) fn reduce_selection(&mut self, select: Select) {
@@ -55,6 +56,9 @@ impl Store {
             Select::Hover(hover) => self.selection.hovered = hover,
             Select::Expand(range) => self.selection.expanded = Some(range),
             Select::Diagram(diagram) => self.choose_diagram(diagram),
+            Select::Layer(layer, is_shown) => self.diagram_choice().switch_layer(layer, is_shown),
+            Select::OnlySubject => self.keep_only_subject(),
+            Select::EveryLayer => self.diagram_choice().hidden = Layers::NONE,
             Select::ToggleFocus(node) => self.toggle_focus(node),
             Select::ToggleFocusOfSelected => {
                 if let Some(node) = self.selection.node {

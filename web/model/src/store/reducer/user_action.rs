@@ -8,7 +8,7 @@ use cluster::input::{Input, NodeInput};
 impl Store {
     /// Like [`reduce`](Self::reduce), for an action from a key, a button or a form. If the action
     /// changes the cluster, playback then shows its consequences.
-    pub fn reduce_from_user(&mut self, action: Action) -> Vec<Effect> {
+    pub(crate) fn reduce_from_user(&mut self, action: Action) -> Vec<Effect> {
         match action {
             // These commands start playback themselves.
             Action::Command(

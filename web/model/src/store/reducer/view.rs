@@ -98,6 +98,9 @@ impl Store {
     }
 
     fn open_tab(&mut self, tab: Tab) {
+        if self.offers().page.is_demonstrating {
+            self.run.user.demonstrations.end();
+        }
         self.view.prefs.tabs.choose(tab);
         self.run.panels.history_anchor = None;
         if tab == Tab::Network {

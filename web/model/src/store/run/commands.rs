@@ -234,7 +234,7 @@ impl Player<'_> {
         }
         let goal = self.open_goal();
         self.show_position();
-        if self.playback.is_playing_freely(self.run) && self.run.stop(self.depth).is_some() {
+        if self.playback.is_playing_freely(self.run) && self.run.stop(self.shown).is_some() {
             self.hold();
         }
         if let Some(goal) = goal {

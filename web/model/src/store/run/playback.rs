@@ -220,7 +220,7 @@ impl Player<'_> {
     }
 
     /// Pauses at the current position.
-    pub(in crate::store) fn pause_here(&mut self) {
+    pub(crate) fn pause_here(&mut self) {
         self.playback.pause();
         self.playback.display_ms = self.run.now_ms();
     }
@@ -248,7 +248,7 @@ impl Player<'_> {
             && !self.run.lab().is_script()
             && !self.run.is_under_load()
         {
-            self.playback.last_stop = Some(Narrated::new(self.run, self.depth));
+            self.playback.last_stop = Some(Narrated::new(self.run, self.shown));
         }
         self.run.user.has_moved = true;
     }

@@ -13,6 +13,7 @@ use crate::mode::Offers;
 use crate::store::base::notice::Notices;
 use crate::store::base::prefs::{Depth, StopAt};
 use cluster::event::{Event, NetworkEvent};
+use stops::Shown;
 use timeline::Timeline;
 
 /// The parts of the store that a move in the run changes, and the preferences that affect it.
@@ -29,6 +30,8 @@ pub struct Player<'a> {
     /// Whether the animation in progress leads to a card.
     pub(in crate::store) is_turning_card: bool,
     pub(in crate::store) depth: Depth,
+    /// What has stops. Its view is `depth`.
+    pub(in crate::store) shown: Shown,
     pub(in crate::store) stop: StopAt,
     /// The ID of the selected message, whose delivery is always narrated.
     pub(in crate::store) selected_message: Option<u64>,

@@ -12,7 +12,9 @@ use crate::store::base::scenarios::DEFAULT_SCENARIO;
 use crate::store::base::{scenarios, stories};
 use cluster::SimulatorVersion;
 use cluster::rule::Rule;
+use diagram::request::layers::{Layer, Layers};
 use raft_core::ProbeStrategy;
+use script::DiagramCue;
 use script::library::{DEFAULT_NODES, DEFAULT_SEED};
 use script::{self, Caption, OpenOptions, ScriptError};
 use std::rc::Rc;
@@ -91,16 +93,21 @@ pub struct MarkNote {
     pub position: usize,
     /// The last caption since the previous mark, which describes how the run reaches this mark.
     pub caption: Option<Caption>,
+    /// The layers that the `look` commands since the previous mark hide.
+    pub withheld: Layers,
 }
 
 impl MarkNote {
-    pub(in crate::store) fn all_of(run: &script::Run) -> Vec<Self> {
+    pub(in crate::store) fn all_of(run: &script::Run, cues: &[DiagramCue]) -> Vec<Self> {
         // A caption before the first command describes the whole scenario, so no mark uses it.
         let mut first_line = run.commands.first().map_or(0, |(line, _)| *line);
         let note = |&(ref name, line, position): &(Arc<str>, usize, usize)| {
             let lines = std::mem::replace(&mut first_line, line + 1)..=line;
             let caption = run.captions.iter().rfind(|caption| lines.contains(&caption.line));
-            MarkNote { name: name.clone(), line, position, caption: caption.cloned() }
+            let words =
+                cues.iter().filter(|cue| lines.contains(&cue.line)).flat_map(|cue| &cue.hidden);
+            let withheld = words.filter_map(|word| Layer::from_word(word)).collect();
+            MarkNote { name: name.clone(), line, position, caption: caption.cloned(), withheld }
         };
         run.marks.iter().map(note).collect()
     }
@@ -230,7 +237,7 @@ impl Setup {
         self.notes = Rc::new(ScenarioNotes {
             diagram: DiagramChoice::of_cues(&cues),
             text,
-            marks: MarkNote::all_of(&run),
+            marks: MarkNote::all_of(&run, &cues),
             captions: run.captions,
             commands: run.commands,
             caption_places: Vec::new(),

@@ -4,14 +4,16 @@ use crate::action::Addition;
 use crate::i18n::Locale;
 use crate::mode::Tabs;
 use crate::store::base::prefs::{Depth, Tab};
-use crate::store::lectures::stored_view::{Illustrated, TabDrawing};
+use crate::store::lectures::stored_view::{Illustrated, TabDrawing, UNLISTED};
 use crate::store::run::playback::Playback;
+use crate::subject::Layers;
 use activity::lecture::markdown::{self, TextBlock};
 use activity::lecture::{Mark, Run, Slide, WordedSlide, Words};
 use causes::evidence::Kind;
 use cluster::event::{Event, LossReason, NetworkEvent};
 use cluster::input::{Input, Setting};
 use course::lesson::Inline;
+use diagram::request::composition::Composition;
 use narration::rich_text::{RichText, Segment};
 use narration::{Matter, StepReports};
 use script::Caption;
@@ -30,10 +32,12 @@ impl Screen<'_> {
         addition: Addition,
         playback: &Playback,
     ) -> Vec<WordedSlide> {
+        let of_screen = |composition| {
+            vec![self.existing_slide().unwrap_or_else(|| self.step(playback, composition))]
+        };
         match addition {
-            Addition::Screen => {
-                vec![self.existing_slide().unwrap_or_else(|| self.step(playback))]
-            }
+            Addition::Screen => of_screen(None),
+            Addition::Drawn(composition) => of_screen(Some(composition)),
             Addition::Marks => {
                 let run = self.recorded_run();
                 let mut at_mark = self.run.timeline.clone();
@@ -69,10 +73,10 @@ impl Screen<'_> {
         }
     }
 
-    fn step(&self, playback: &Playback) -> WordedSlide {
+    fn step(&self, playback: &Playback, composition: Option<Composition>) -> WordedSlide {
         let (locale, position) = (self.view.prefs.locale, self.run.position());
         let card = self.study.lesson.as_ref().and_then(|lesson| lesson.card(locale));
-        let step = self.run.explain_step(self.depth());
+        let step = self.run.explain_step(self.shown());
         let step = self.description_of_calls(playback, &step).unwrap_or(step);
         let mark = self.run.captioned_marks().find(|(at, _)| *at == position);
         let (caption, paragraphs) = match (card, mark) {
@@ -83,7 +87,7 @@ impl Screen<'_> {
                 let (headline, explanation) = self.teller(&shown).headline_and_explanation();
                 (narration::rich_text::plain(&headline), explanation)
             }
-            (_, Some((_, caption))) => (self.one_line(caption), vec![step.render_report(locale)]),
+            (_, Some((_, caption))) => heading_and_text(&self.one_line(caption)),
             _ => match self.conclusion(playback, &step) {
                 Some(result) => {
                     (narration::rich_text::plain(&result.headline), vec![result.explanation])
@@ -93,7 +97,7 @@ impl Screen<'_> {
         };
         // Predict hides an explanation that would give its next answer away.
         let text = if self.holds_back_answers() { None } else { as_own_text(&paragraphs) };
-        let picture = self.picture_parts(playback);
+        let picture = self.picture_parts(playback, composition);
         WordedSlide {
             slide: Slide::Step(self.recorded_run(), Mark { position, caption, picture }),
             words: Words { text, ..Words::default() },
@@ -101,10 +105,13 @@ impl Screen<'_> {
     }
 
     /// Returns the lines of the screen's state, as a slide stores them.
-    fn picture_parts(&self, playback: &Playback) -> Vec<String> {
+    fn picture_parts(&self, playback: &Playback, composition: Option<Composition>) -> Vec<String> {
         let picture = self.illustration();
         let query = picture.evidence_query(playback);
         let is_card = self.in_lesson() && query.is_summary;
+        // While a panel covers the network, the lanes have its votes and its messages.
+        let is_in_view =
+            |it: &TabDrawing| !matches!(it, TabDrawing::Network) || self.network_place().is_some();
         let mut state = self.state_to_share(playback);
         state.illustrated = Some(Illustrated {
             since: Some(query.since),
@@ -112,12 +119,20 @@ impl Screen<'_> {
             follows_headline: picture.follows_headline() && !is_card,
             has_voters: query.shown.contains(&Kind::Voters),
             entry: query.entry,
-            lesson: self.in_lesson().then(|| (self.shown_layers(), picture.subject())),
-            drawing: self.tab_drawing(&self.run.timeline),
+            lesson: self.in_lesson().then(|| (self.introduced_layers(), picture.subject())),
+            drawing: self.tab_drawing(&self.run.timeline).filter(is_in_view),
+            composition,
         });
         state.choices.close_side_panel();
         state.choices.selection.node = self.highlighted_node();
-        state.choices.selection.diagram = Some(self.diagram());
+        let mut choice = self.diagram();
+        // A slide has neither the marks nor the demonstration of its run.
+        let mut withheld = Layers::SWITCHABLE.without(self.introduced_layers());
+        if self.in_lesson() {
+            withheld = withheld.intersection(Layers::of(UNLISTED));
+        }
+        choice.hidden = choice.hidden.union(withheld);
+        state.choices.selection.diagram = Some(choice);
         state.to_lines()
     }
 
@@ -188,6 +203,14 @@ fn explanation(step: &StepReports, locale: Locale) -> Vec<RichText> {
     let (before, after) = step.before_and_after();
     let others = before.iter().chain(after).map(|report| report.render_report(locale));
     [reasons].into_iter().chain(others).collect()
+}
+
+/// Splits a caption after its first sentence.
+fn heading_and_text(caption: &str) -> (String, Vec<RichText>) {
+    let ends = [". ", "。"].into_iter().filter_map(|end| Some(caption.find(end)? + end.len()));
+    let (heading, rest) = caption.split_at(ends.min().unwrap_or(caption.len()));
+    let text = (!rest.is_empty()).then(|| vec![Segment::Plain(rest.to_owned())]);
+    (heading.trim_end().to_owned(), Vec::from_iter(text))
 }
 
 fn as_own_text(paragraphs: &[RichText]) -> Option<String> {

@@ -46,6 +46,7 @@ pub(in crate::store) struct WhyChoice {
     /// The position that was asked about.
     pub position: usize,
     pub selected_row: usize,
+    pub shows_chain: bool,
 }
 
 impl Screen<'_> {
@@ -62,6 +63,7 @@ impl Screen<'_> {
                 watch: answer.watch,
                 position: answer.position,
                 selected_row: answer.selected,
+                shows_chain: run.panels.shows_why_chain,
             }),
             defined: run.panels.defined,
             chart_period: run.panels.chart_period,
@@ -187,6 +189,7 @@ impl WhyChoice {
         lines.variant("why", Some(self.watch.variable));
         let (position, row) = (self.position as u64, self.selected_row as u64);
         lines.numbers("why-of", &[self.watch.node, argument, position, row]);
+        lines.flag("why-brief", !self.shows_chain);
     }
 
     fn read(lines: Lines) -> Option<Self> {
@@ -195,6 +198,7 @@ impl WhyChoice {
         let plain = [Role, Term, Committed, Applied, LastApplied];
         let variables = plain.into_iter().chain([Entry, Match, Next, State].map(|it| it(argument)));
         let watch = Watch { node, variable: lines.variant("why", variables)? };
-        Some(WhyChoice { watch, position: position as usize, selected_row: row as usize })
+        let (position, selected_row) = (position as usize, row as usize);
+        Some(WhyChoice { watch, position, selected_row, shows_chain: !lines.flag("why-brief") })
     }
 }

@@ -37,6 +37,7 @@ pub(in crate::store) fn current_mode<'a>(
         options,
         is_simulated: run.lab().is_interactive(),
         has_tall_timeline: view.presentation.tall_timeline,
+        is_demonstrating: run.demonstration().is_some() && is_only_watching(run, selection, view),
         goal_panels: PanelSet::of(tools.filter_map(|tool| tool.panel())),
     }
 }
@@ -70,6 +71,16 @@ fn is_at_start(run: &RunState, selection: &Selection, study: &StudyState) -> boo
     let is_default = matches!(&run.setup.source, Source::BuiltIn(id) if id == DEFAULT_SCENARIO);
     let is_untouched = !run.user.has_moved && selection.message.is_none();
     is_untouched && (is_default || run.is_start_run()) && study.own_slide.is_none()
+}
+
+fn is_only_watching(run: &RunState, selection: &Selection, view: &ViewState) -> bool {
+    let has_selected = selection.is_user_selected || selection.message.is_some();
+    let has_opened = view.panel.is_some()
+        || view.presentation.tall_timeline
+        || selection.source.is_open
+        || run.panels.why.is_some()
+        || run.panels.defined.is_some();
+    !has_selected && !has_opened
 }
 
 fn slide(run: &RunState, study: &StudyState, lectures: &Lectures) -> Option<Slide> {

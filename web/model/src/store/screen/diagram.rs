@@ -4,7 +4,7 @@ use super::Screen;
 use crate::store::base::diagram_choice::DiagramChoice;
 use crate::store::base::prefs::Depth;
 use crate::subject::Diagram;
-use diagram::request::look::{Layers, Look};
+use diagram::request::look::Look;
 
 impl Screen<'_> {
     /// Returns the chosen diagram, or else that of the card. Logs takes the place of a diagram that
@@ -12,12 +12,12 @@ impl Screen<'_> {
     pub fn diagram(&self) -> DiagramChoice {
         let choice = self.selection.diagram.clone().unwrap_or_else(|| self.diagram_of_card());
         if choice.diagram == Diagram::Logs && self.has_network_in_place_of_logs() {
-            return DiagramChoice::of(Diagram::Network);
+            return DiagramChoice::with_layers_of(Diagram::Network, &choice);
         }
         let is_drawn = self.can_draw(choice.diagram)
             && self.suits_question(choice.diagram)
             && (choice.diagram != Diagram::Storage || self.depth() == Depth::Etcd);
-        if is_drawn { choice } else { DiagramChoice::default() }
+        if is_drawn { choice } else { DiagramChoice::with_layers_of(Diagram::Logs, &choice) }
     }
 
     /// A phone has room for one drawing. A slide has kept the network because it is about that.
@@ -29,15 +29,14 @@ impl Screen<'_> {
         self.study.lesson.as_ref().and_then(|lesson| lesson.diagram()).cloned().unwrap_or_default()
     }
 
-    /// Returns the look of the picture on the screen. A slide from a lesson has that lesson's
-    /// layers.
+    /// Returns the look of the picture on the screen.
     pub(crate) fn look(&self) -> Look {
-        let DiagramChoice { diagram, mut focus, .. } = self.diagram();
+        let choice = self.diagram();
+        let (hidden, withheld) = (choice.hidden_in(self.depth()), self.withheld_layers(&choice));
+        let DiagramChoice { diagram, mut focus, .. } = choice;
         // A node of the focus can join the cluster at a later step.
         focus.retain(|node| self.run.node(*node).is_some());
-        let stored = self.illustration().stored_view().and_then(|it| it.lesson_layers());
-        let hidden = Layers::ALL.without(stored.unwrap_or_else(|| self.shown_layers()));
-        Look { diagram, depth: self.depth(), focus, hidden }
+        Look { diagram, depth: self.depth(), focus, hidden, withheld }
     }
 
     /// Storage and Backoff look into the simulator, which a trace does not have. The picture beside

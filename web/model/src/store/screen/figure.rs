@@ -2,6 +2,8 @@
 
 mod range;
 
+pub(super) use range::episode_of_step;
+
 use super::Screen;
 use crate::i18n::{Key, args, keys};
 use crate::store::base::diagram_choice::DiagramChoice;
@@ -12,10 +14,12 @@ use crate::store::run::selection::calls::SelectedCall;
 use crate::store::run::setup::Setup;
 use crate::store::run::undo::record::RunRecord;
 use causes::calls::Reach;
+use diagram::request::layers::Layers;
 use diagram::request::look::Diagram;
 use raft_core::{NodeId, StateType};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
+use stops::Shown;
 use timeline::Timeline;
 use what_if::strategies::BackoffComparison;
 
@@ -118,7 +122,13 @@ impl Figure {
     /// Returns the position of the stop before or after `position`, if the figure had it.
     pub(in crate::store) fn adjacent_stop(&self, position: usize, is_later: bool) -> Option<usize> {
         let mut run = self.run();
-        range::adjacent_stop(&mut run, position, is_later, self.depth, &self.choice.focus)
+        range::adjacent_stop(
+            &mut run,
+            position,
+            is_later,
+            stops_of(&self.choice, self.depth),
+            &self.choice.focus,
+        )
     }
 }
 
@@ -141,11 +151,12 @@ impl Screen<'_> {
                 probes_of(&backoff, run.position(), &mut choice)
             }
             None => {
-                let steps = steps.unwrap_or_else(|| range::of_current_step(&mut run, depth));
+                let shown = stops_of(&choice, depth);
+                let steps = steps.unwrap_or_else(|| range::of_current_step(&mut run, shown));
                 let end = horizon.map_or(*steps.end(), |it| it.min(*steps.end()));
                 let steps = end.min(*steps.start())..=end;
-                choose_focus(&mut run, &steps, &mut choice, is_preview, depth);
-                steps_of(&mut run, &steps, &choice.focus, depth)?
+                choose_focus(&mut run, &steps, &mut choice, is_preview, shown);
+                steps_of(&mut run, &steps, &choice.focus, shown)?
             }
         };
         let (first, last) = (stops[0].position, stops[stops.len() - 1].position);
@@ -156,6 +167,11 @@ impl Screen<'_> {
         let (RunState { setup, timeline, .. }, record) = (run, self.run.record());
         Ok(Figure { setup, timeline, record, depth, choice, call, stops, link_end })
     }
+}
+
+/// Without hidden layers, a figure has the stops of Logs. A published one must keep its stops.
+fn stops_of(choice: &DiagramChoice, depth: Depth) -> Shown {
+    if choice.hidden == Layers::NONE { Shown::logs(depth) } else { choice.shown_in(depth) }
 }
 
 /// A leader's call also needs the follower whose `Progress` it works with.
@@ -190,12 +206,12 @@ fn choose_focus(
     steps: &RangeInclusive<usize>,
     choice: &mut DiagramChoice,
     is_preview: bool,
-    depth: Depth,
+    shown: Shown,
 ) {
     if choice.diagram == Diagram::Network {
         choice.focus.clear();
     } else if choice.focus.is_empty() && (is_preview || choice.diagram == Diagram::Storage) {
-        choice.focus = range::nodes_taking_part(run, steps, depth);
+        choice.focus = range::nodes_taking_part(run, steps, shown);
         // A leader's log alone would lack its `Progress`, which is drawn at the followers.
         if choice.diagram == Diagram::Logs && choice.focus.len() == 1 {
             choice.focus.clear();
@@ -209,7 +225,7 @@ fn steps_of(
     run: &mut RunState,
     steps: &RangeInclusive<usize>,
     focus: &[NodeId],
-    depth: Depth,
+    shown: Shown,
 ) -> Result<Vec<FigureStop>, NoticeText> {
     let (first, last) = (*steps.start(), *steps.end());
     if last - first > MAX_STEPS || first > run.timeline.len() + MAX_STEPS {
@@ -218,7 +234,7 @@ fn steps_of(
     run.timeline.play_to(first);
     let mut positions = vec![first];
     while run.position() < last && run.timeline.step() {
-        if range::is_stop(run, depth, focus) {
+        if range::is_stop(run, shown, focus) {
             positions.push(run.position());
         }
         if positions.len() > MAX_STOPS {

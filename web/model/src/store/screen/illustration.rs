@@ -73,7 +73,7 @@ impl<'a> Illustration<'a> {
 
     /// The acknowledgements of another entry would seem to be those of the write in a result.
     fn drop_counts_beside_result(&self, playback: &Playback, evidence: &mut Evidence) {
-        let step = playback.narrated_step(self.screen.run, self.screen.depth());
+        let step = playback.narrated_step(self.screen.run, self.screen.shown());
         if let Some(result) = self.screen.conclusion(playback, &step) {
             evidence.counts.retain(|count| match count.decision {
                 Decision::Commit { entry, .. } => result.waiting_index == Some(entry.index),
@@ -123,7 +123,7 @@ impl<'a> Illustration<'a> {
     /// Returns the query for the subject of the headline on screen.
     fn headline_query(&self, playback: &Playback) -> Query {
         let run = self.screen.run;
-        let headline = playback.narrated_step(run, self.screen.depth());
+        let headline = playback.narrated_step(run, self.screen.shown());
         let mut query = Query::of_step(&run.timeline, &headline.subject);
         query.told_at = playback.narrated_position(run);
         // These count the voters that are left, so a count of votes would seem to contradict them.
@@ -154,6 +154,7 @@ impl<'a> Illustration<'a> {
             || !offers.page.has_lettered_backoff
             || !self.screen.reveals_outcomes()
             || is_covered
+            || self.screen.hides(Layer::Evidence)
             || has_other_text
             || playback.brief_explanation(run, locale).is_some_and(|it| it.is_empty())
         {

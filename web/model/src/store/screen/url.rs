@@ -21,7 +21,7 @@ const DEPENDENT_PARAMETERS: [&str; 11] = [
 ];
 /// The URL parameters that choose a run, a position in it or its diagram. A link to a lecture's
 /// slide replaces them.
-const PLACE_PARAMETERS: [&str; 11] = [
+const PLACE_PARAMETERS: [&str; 12] = [
     "scenario",
     "src",
     "slide",
@@ -33,6 +33,7 @@ const PLACE_PARAMETERS: [&str; 11] = [
     "answers",
     "diagram",
     "focus-nodes",
+    "hide",
 ];
 /// The other URL parameters that decide what a scenario shows, or that would replace it.
 const SETUP_PARAMETERS: [&str; 8] =

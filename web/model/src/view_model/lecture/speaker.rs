@@ -191,7 +191,8 @@ fn upcoming(scene: Scene, study: &StudyState) -> Vec<(String, String)> {
     let mut ahead = scene.run.timeline.clone();
     let (mut events, depth) = (Vec::new(), scene.depth);
     while events.len() < MAX_EVENTS
-        && let Some(stop) = scene.run.with_outline(depth, |stops| stops.after(ahead.position()))
+        && let Some(stop) =
+            scene.run.with_outline(scene.shown, |stops| stops.after(ahead.position()))
     {
         while ahead.position() < stop.position && ahead.step() {}
         let step = ::narration::describe_step(ahead.lab(), ahead.events(), depth);
@@ -235,7 +236,7 @@ mod tests {
         for (_, sentence) in shown.next {
             store.reduce(Time::Step);
             assert_eq!(
-                store.run.explain_step(store.screen().depth()).headline_text(store.locale()),
+                store.run.explain_step(store.screen().shown()).headline_text(store.locale()),
                 sentence
             );
         }

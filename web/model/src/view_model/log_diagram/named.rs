@@ -1,10 +1,8 @@
-//! Finds the entries and the nodes that a result or a slide names, so that the diagram shows them.
+//! Finds the entries that a result or a slide names, so that the diagram shows them.
 use crate::store::Store;
-use crate::subject::{Subject, add_names};
-use crate::view_model::lecture::own_words;
+use crate::subject::Subject;
 use causes::evidence::Struck;
 use cluster::view::NodeView;
-use diagram::Request;
 use history::Conclusion;
 use i18n::rich_text::Segment;
 use raft_core::{Index, NodeId, StateType};
@@ -16,35 +14,6 @@ use timeline::lab::Lab;
 const MAX_SEARCHED: Index = 64;
 /// A phone has room for this many narrow cells between two folds.
 const MAX_UNFOLDED_WRITES: Index = 12;
-/// A headline is about at most this many nodes. More than that are a group in the same state.
-const MAX_PARTIES: usize = 2;
-
-/// Returns the nodes that keep their lanes on a slide of the lecturer's own run: those of its
-/// headline, the leader, and a node for each command in its text. Other nodes in the text get a
-/// lane only if there are few so far. Returns `None` if the slide is about no node.
-pub(super) fn featured_on_slide(store: &Store, request: &Request) -> Option<Vec<NodeId>> {
-    let (mut of_text, mut featured) = (Subject::default(), Subject::default());
-    add_names(&mut of_text, &own_words(store));
-    for parties in [&request.subject.nodes, &request.narrated.nodes] {
-        let count = if parties.len() > MAX_PARTIES { 1 } else { MAX_PARTIES };
-        featured.add_nodes(parties.iter().copied().take(count));
-    }
-    if !request.hides_earlier_leader() {
-        featured.add_nodes(newest_leader(store));
-    }
-    featured.add_nodes(request.evidence.struck.iter().map(|it| it.node).take(1));
-    let mut nodes = store.lab().node_summaries();
-    for command in &of_text.commands {
-        nodes.sort_with_key(|node| !featured.nodes.contains(&node.id));
-        featured.add_nodes(find_command(store.lab(), &nodes, command).map(|(node, _)| node));
-    }
-    for node in of_text.mentioned {
-        if featured.nodes.len() < MAX_PARTIES {
-            featured.add_nodes([node]);
-        }
-    }
-    (!featured.nodes.is_empty()).then_some(featured.nodes)
-}
 
 /// Returns the leader whose `Progress` the diagram shows unless the user selects another.
 pub(super) fn newest_leader(store: &Store) -> Option<NodeId> {

@@ -1,7 +1,5 @@
 //! Says what the diagram shows: in free play, on a card, in a question and on a slide.
-use super::named::{
-    featured_on_slide, named_writes, newest_leader, quoted_entries, removal_on_slide,
-};
+use super::named::{named_writes, newest_leader, quoted_entries, removal_on_slide};
 use super::{highlights, inspected};
 use crate::mode::{PageLayout, SourceLayout};
 use crate::store::Store;
@@ -30,21 +28,21 @@ use raft_core::NodeId;
 pub fn request(store: &Store, size: PaneSize) -> Request<'_> {
     let mut request = live_request(store, size);
     if let Some(picture) = store.screen().illustration().stored_view() {
-        picture.restore(&mut request, store.selection.is_user_selected);
+        picture.restore(&mut request, &store.selection);
     }
-    if own_step(store) == Some(OwnStep::Shown) && !is_beside_source(store) {
-        if request.evidence.struck.is_empty() {
-            request.evidence.struck = Vec::from_iter(removal_on_slide(store, &request.subject));
-        }
-        request.subject.featured = featured_on_slide(store, &request);
-    } else if is_crowded_summary(store) {
+    // A slide without a composition was not made from a picture, so its text says what it needs.
+    let is_of_text = own_step(store) == Some(OwnStep::Shown) && request.room.fit == Fit::Tight;
+    if is_of_text && request.evidence.struck.is_empty() {
+        request.evidence.struck = Vec::from_iter(removal_on_slide(store, &request.subject));
+    }
+    if is_crowded_summary(store) {
         let mentioned = &request.subject.mentioned[..];
         request.subject.featured = newest_leader(store).map(|it| [&[it], mentioned].concat());
     }
     request
 }
 
-/// Returns the request without what a slide has stored or names.
+/// Returns the request without what a slide has stored.
 fn live_request(store: &Store, size: PaneSize) -> Request<'_> {
     let (screen, playback) = (store.screen(), &store.playback);
     let mut subject = screen.illustration().subject();
@@ -139,7 +137,6 @@ fn details(store: &Store) -> Details {
     Details {
         is_about_subject,
         keeps_paper_values: lesson.is_some_and(Lesson::is_for_field),
-        hides_progress_in_election: own_step(store) == Some(OwnStep::Shown),
         ..if is_of_lesson { details_in_lesson(is_about_subject) } else { Details::default() }
     }
 }
@@ -216,8 +213,8 @@ fn narrated(store: &Store, subject: &Subject) -> Narrated {
     if is_at_card(store) || store.screen().is_first_visit() {
         return Narrated::default();
     }
-    let (playback, depth) = (&store.playback, store.screen().depth());
-    let description = playback.narrated_step(&store.run, depth);
+    let playback = &store.playback;
+    let description = playback.narrated_step(&store.run, store.screen().shown());
     let is_current = playback.narrated_position(&store.run) == store.position();
     // On the way to a card, the card's text takes the place of the headline.
     let has_headline = !is_about_subject(store) || store.study.has_left_card(&store.run);

@@ -3,6 +3,7 @@ mod agreement;
 mod answers;
 mod cards;
 mod direction;
+mod layers;
 mod legibility;
 mod slide;
 mod stability;

@@ -59,7 +59,7 @@ pub fn movement(store: &Store) -> Option<Movement> {
     let is_moving = store.playback.is_playing() && !store.playback.has_reduced_motion();
     is_moving.then(|| {
         let movement =
-            Movement::of_playing_run(&store.run.timeline, store.locale(), screen.shown_layers());
+            Movement::of_playing_run(&store.run.timeline, store.locale(), &screen.look());
         if has_only_dots(store) { movement.with_replication_as_dots() } else { movement }
     })
 }

@@ -231,7 +231,7 @@ fn inspector(
 
 /// Returns the outcome of the step's delivery, if it is too routine for the narration.
 fn outcome(scene: Scene) -> Option<RichText> {
-    let is_told = scene.run.explain_step(scene.depth).notable_headline().is_some();
+    let is_told = scene.run.explain_step(scene.shown).notable_headline().is_some();
     let detail =
         (!is_told).then(|| narration::explain_in_detail(&scene.run.timeline, scene.depth))?;
     detail.is_event.then(|| detail.render_report(scene.locale))

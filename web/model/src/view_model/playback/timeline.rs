@@ -24,6 +24,7 @@ pub use axis::Axis;
 use cluster::input::MessageId;
 use diagram::Drawing;
 use diagram::style::{Hue, RoleStyle};
+pub use drawing::markers::marker_samples;
 use exchange::Exchange;
 use narration::Matter;
 use std::rc::Rc;
@@ -139,7 +140,7 @@ pub fn timeline(
     let presentation = &view.presentation;
     let tall = presentation.tall_timeline;
     let subject = if tall {
-        playback.narrated_step(scene.run, scene.depth).subject.clone()
+        playback.narrated_step(scene.run, scene.shown).subject.clone()
     } else {
         Default::default()
     };

@@ -91,7 +91,7 @@ mod tests {
             author.view.is_standalone = true;
             for line in ["", disk] {
                 author.open_script_text(&format!("cluster\n{line}\ncampaign 1\nrun 1s"));
-                author.reduce(Lecture::Add(Addition::Screen));
+                author.act(Lecture::Add(Addition::Screen));
             }
             let mut store = Store::with_options(&url_options(&my_lecture_url(&author).unwrap()));
             store.fetch_lecture_steps();

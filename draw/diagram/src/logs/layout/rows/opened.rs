@@ -6,6 +6,7 @@ use crate::demand::Demand;
 use crate::geometry::Point;
 use crate::logs::layout::arrangement::{Arrangement, CellSize, LaneForm};
 use crate::logs::layout::words::STRIP_PADDING;
+use crate::request::layers::Layer;
 use crate::storage::content::WAL;
 
 /// The space between two rows of cells, between them and a box, and between the boxes.
@@ -112,8 +113,13 @@ impl Builder<'_> {
         let wal = Point::new(self.rows.values[0].x, self.y + self.rows.cell_height / 2);
         let tops = self.add_wal_rows(unstable, gap);
         self.y -= HAIRLINE;
-        let hard_state = Point { y: self.take(TEXT_LINE + HAIRLINE) + LINE / 2, ..wal };
-        let disk = PlaceBox { top, bottom: self.y, name: wal.y, fate: Some(wal.y + TEXT_LINE) };
+        let (hard_state, fate) = (Point { y: self.y + LINE / 2, ..wal }, wal.y + TEXT_LINE);
+        if self.demand.hidden.has(Layer::HardState) {
+            self.y = (self.y + HAIRLINE).max(fate + LINE / 2 + TIGHT_GAP);
+        } else {
+            self.y += TEXT_LINE + HAIRLINE;
+        }
+        let disk = PlaceBox { top, bottom: self.y, name: wal.y, fate: Some(fate) };
         self.rows.opened = Some(Opened { tops, memory, disk, wal, hard_state: vec![hard_state] });
     }
 
@@ -130,7 +136,8 @@ impl Builder<'_> {
         let height = self.lane.wal_rows as i32 * (self.rows.cell_height + TIGHT_GAP) + TIGHT_GAP;
         let margin = (2 * TEXT_LINE - height).max(0) / 2;
         self.y += margin;
-        let wal = Point::new(self.rows.values[3].x, self.y + self.rows.cell_height / 2);
+        let x = self.rows.values[3].x.min(self.words.log_x - self.words.wal_width);
+        let wal = Point::new(x, self.y + self.rows.cell_height / 2);
         let tops = self.add_wal_rows(unstable, gap);
         self.y += margin;
         let disk = PlaceBox { top, bottom: self.y, name: wal.y, fate: None };

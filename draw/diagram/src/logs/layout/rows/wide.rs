@@ -74,6 +74,9 @@ impl Builder<'_> {
         let first =
             if self.demand.has_etcd_values { cells.midpoint(bottom) } else { second - TEXT_LINE };
         self.rows.values = place(&self.words.values, [first, second]);
+        if self.lane.foot {
+            self.add_foot();
+        }
     }
 
     /// Puts the role above the disc's centre line, and the term and the status below it.

@@ -9,6 +9,7 @@ use crate::typed::shorten;
 use activity::lecture::LectureLink;
 use activity::{PracticeLinkError, path, url};
 use course::link::Link;
+use diagram::request::layers::{Layer, Layers};
 use diagram::request::look::Diagram;
 use predict::{Kind, Kinds};
 use script::library::DEFAULT_NODES;
@@ -43,6 +44,19 @@ pub(super) fn parse_focus(value: &str) -> Result<Option<Vec<u64>>, NoticeText> {
         }
     }
     Ok((!nodes.is_empty()).then_some(nodes))
+}
+
+/// Parses a list of layers, such as `applied,ready` or a script's `(applied, ready)`.
+pub(super) fn parse_layers(value: &str) -> Result<Layers, NoticeText> {
+    let text = crate::typed::normalize(value).to_ascii_lowercase();
+    let layer = |word: &str| {
+        Layer::from_word(word).filter(|it| Layers::SWITCHABLE.has(*it)).ok_or_else(|| {
+            let mut args = notice_args("hide", word, "");
+            args.push(("known", Layers::SWITCHABLE.words().replace(',', ", ")));
+            option_error(keys::OPTION_HIDE, args)
+        })
+    };
+    text.split([',', ' ', '(', ')']).filter(|word| !word.is_empty()).map(layer).collect()
 }
 
 /// Parses the steps of a figure, such as `40..55`. A figure without a value has none.

@@ -20,7 +20,7 @@ fn adding_the_same_screen_again_gives_one_slide_that_the_notice_can_undo() {
         let mut tab = open(&Browser::default(), url);
         tab.act(ADD);
         tab.act(ADD);
-        tab.act(View::Open(Panel::Compare));
+        tab.act(crate::action::Select::Hover(Some(crate::action::Hover::Node(1))));
         tab.act(ADD);
         assert_eq!(saved_count(&tab), 1, "{url}");
         assert_eq!(tab.store.notice_keys(), [keys::LECTURE_ADDED_BEFORE], "{url}");

@@ -24,7 +24,7 @@ fn author() -> Store {
 fn step_to(store: &mut Store, words: &str) {
     for position in store.position() + 1..store.run.timeline.len() {
         store.reduce(Time::Seek(position));
-        let step = store.run.explain_step(store.screen().depth());
+        let step = store.run.explain_step(store.screen().shown());
         if step.headline_text(store.locale()).contains(words) {
             return;
         }
@@ -52,7 +52,7 @@ fn a_slide_has_the_network_in_view_if_its_step_needs_it_and_its_author_can_chang
         store.reduce(keyboard::action("*", Focus::Other).expect("the key is bound"));
     }
     store.reduce(View::OpenTab(Tab::History));
-    store.reduce(Lecture::Add(Addition::Screen));
+    store.act(Lecture::Add(Addition::Screen));
     assert_eq!(
         [0, 1, 2, 3].map(|index| has_network(&mut store, index)),
         [false, true, true, false]
@@ -64,18 +64,18 @@ fn a_slide_has_the_network_in_view_if_its_step_needs_it_and_its_author_can_chang
 }
 
 #[test]
-fn a_slide_about_a_vote_has_the_votes_only_in_the_network_and_no_strips() {
+fn a_slide_about_a_vote_has_the_votes_only_in_the_network() {
     let mut store = author();
     step_to(&mut store, "for n3 in term 2");
-    store.reduce(Lecture::Add(Addition::Screen));
+    store.act(Lecture::Add(Addition::Screen));
     let vm = show(&mut store, 0);
-    assert!(vm.all(Role::Voter).chain(vm.all(Role::Strip)).next().is_none());
+    assert!(vm.all(Role::Voter).next().is_none());
     let tags = vm.network.expect("the slide has the network").labels.words(Role::Tag);
     assert!(tags.contains("1 of 5 votes"), "{tags}");
 }
 
 #[test]
-fn a_slide_draws_the_discarded_writes_that_its_text_names() {
+fn a_slide_without_a_composition_draws_the_discarded_writes_that_its_text_names() {
     let mut store = author();
     store.reduce(Time::End);
     store.reduce(Lecture::Add(Addition::Screen));
@@ -88,7 +88,7 @@ fn a_phone_presents_the_network_of_a_slide_in_place_of_its_logs() {
     let mut store = author();
     for words in ["appends x=1", "n3 starts an election"] {
         step_to(&mut store, words);
-        store.reduce(Lecture::Add(Addition::Screen));
+        store.act(Lecture::Add(Addition::Screen));
     }
     store.reduce(View::Resized(MeasuredPane::Page, Size { width: 390.0, height: 664.0 }));
     show(&mut store, 0);

@@ -62,6 +62,7 @@ impl RunState {
             }
             _ if !is_about_leader => None,
             (FollowProposal, keys::TOLD_TAKES, Depth::Etcd) => of_marker(Meaning::Unstable),
+            (FollowProposal, keys::TOLD_ON_DISK, Depth::Etcd) => of_marker(Meaning::Wal),
             (FollowProposal, keys::TOLD_IN_STORAGE, Depth::Etcd) => of_marker(Meaning::Storage),
             (FollowProposal, keys::TOLD_LEAVES_UNSTABLE, Depth::Etcd) => {
                 Some(locale.get(keys::MEANING_IN_BOTH).into_owned())
@@ -70,7 +71,7 @@ impl RunState {
             (FollowProposal, keys::TOLD_MOVES_APPLIED, Depth::Etcd)
             | (FollowProposal, keys::TOLD_APPLIES, Depth::Paper) => of_marker(Meaning::Applied),
             (CrashLeader, keys::TOLD_CRASH_LOSES, Depth::Etcd) => {
-                of_marker(Meaning::CommittedOnDisk)
+                Some(locale.get(keys::MEANING_CRASH).into_owned())
             }
             _ => None,
         }

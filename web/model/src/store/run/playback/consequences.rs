@@ -58,14 +58,14 @@ impl Player<'_> {
             self.record_due_work();
             Some(self.run.timeline.len()).filter(|end| *end > here)
         } else if has_clock {
-            self.run.with_outline(self.depth, |it| it.result_after(here))
+            self.run.with_outline(self.shown, |it| it.result_after(here))
         } else {
             None
         };
         let Some(end) = result.or_else(|| Some(self.stop_from(here + other_steps?))) else {
             return;
         };
-        let stops = self.run.with_outline(self.depth, |stops| {
+        let stops = self.run.with_outline(self.shown, |stops| {
             Vec::from_iter((here..end).filter_map(|it| stops.at(it)))
         });
         let is_short = |focus: &Focus| {
@@ -107,6 +107,6 @@ impl Player<'_> {
     }
 
     fn stop_from(&self, position: usize) -> usize {
-        self.run.with_outline(self.depth, |stops| stops.next_position(position.saturating_sub(1)))
+        self.run.with_outline(self.shown, |stops| stops.next_position(position.saturating_sub(1)))
     }
 }

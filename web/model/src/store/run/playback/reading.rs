@@ -9,7 +9,7 @@ use causes::evidence::{Evidence, Query};
 use narration::StepReports;
 use narration::rich_text::{RichText, Segment, plain};
 use sentences::speaker::{Speaker, word_count};
-use stops::Importance;
+use stops::{Importance, Shown};
 
 /// The time for one word at the default speed.
 const MS_PER_WORD: f64 = 200.0;
@@ -28,9 +28,9 @@ pub(super) struct Narrated {
 }
 
 impl Narrated {
-    pub(super) fn new(run: &RunState, depth: Depth) -> Self {
-        let (description, position) = (run.explain_step(depth), run.position());
-        let importance = run.stop(depth).map_or(Importance::Detail, |stop| stop.importance);
+    pub(super) fn new(run: &RunState, shown: Shown) -> Self {
+        let (description, position) = (run.explain_step(shown), run.position());
+        let importance = run.stop(shown).map_or(Importance::Detail, |stop| stop.importance);
         let can_stay = description.is_event || run.origin.telling.is_told_by_marks;
         Narrated { description, position, importance, can_stay }
     }
@@ -64,11 +64,12 @@ impl Playback {
     /// Returns the description to show. During an animated step and between two stops of playback,
     /// the steps pass too quickly to read. The description is then that of the last stop, or else
     /// it says what the cluster is waiting for.
-    pub(crate) fn narrated_step(&self, run: &RunState, depth: Depth) -> StepReports {
+    pub(crate) fn narrated_step(&self, run: &RunState, shown: Shown) -> StepReports {
+        let depth = shown.depth;
         let is_still = !self.is_playing() && self.skip.is_none() && !self.is_streaming(run);
         match self.lingering_stop(run) {
             Some(last_stop) => last_stop.description.clone(),
-            None if is_still || self.is_holding() => run.explain_step(depth),
+            None if is_still || self.is_holding() => run.explain_step(shown),
             None if run.lab().is_interactive() => {
                 run.abridge(depth, narration::describe_step(run.lab(), &[], depth))
             }

@@ -5,9 +5,10 @@ mod tests;
 use super::INPUTS_PER_FRAME;
 use super::reading::Narrated;
 use super::state::Focus;
-use crate::store::base::prefs::{Depth, StopAt};
+use crate::store::base::prefs::StopAt;
 use crate::store::base::speed::Speed;
 use crate::store::run::player::Player;
+use stops::Shown;
 use stops::{Episode, Importance, Stop, load};
 
 /// The highest speed exponent at which Play waits, except in a demonstration.
@@ -31,7 +32,7 @@ pub(super) struct Leg {
     choices: Choices,
 }
 
-type Choices = (Speed, StopAt, Depth, Option<u64>);
+type Choices = (Speed, StopAt, Shown, Option<u64>);
 
 impl Player<'_> {
     fn waits(&self) -> bool {
@@ -46,7 +47,10 @@ impl Player<'_> {
             (_, Importance::Detail) => false,
             (Focus::Repairs, _) => matches!(stop.episode, Episode::Repair(_)),
             (Focus::AtLeast(least), importance) => importance >= least,
-            (Focus::Everything, Importance::Routine(routine)) => {
+            // A lecturer must be able to count on the time that an action takes.
+            (Focus::Everything, Importance::Routine(routine))
+                if !self.offers.lecture.is_projected =>
+            {
                 !self.playback.routines.iter().any(|(it, at)| *it == routine && *at < stop.position)
             }
             (Focus::Everything, _) => true,
@@ -56,7 +60,7 @@ impl Player<'_> {
     }
 
     fn choices(&self) -> Choices {
-        (self.speed(), self.stop, self.depth, self.selected_message)
+        (self.speed(), self.stop, self.shown, self.selected_message)
     }
 
     /// Returns the position of the next stop at which Play waits or ends.
@@ -74,7 +78,7 @@ impl Player<'_> {
             return chosen.filter(|it| *it > here).min();
         }
         let is_wanted = |stop: &Stop| self.waits_at(stop, plan.focus());
-        self.run.with_outline(self.depth, |stops| match chosen.filter(|it| *it > here).min() {
+        self.run.with_outline(self.shown, |stops| match chosen.filter(|it| *it > here).min() {
             Some(chosen) => (here + 1..chosen)
                 .find(|it| stops.at(*it).as_ref().is_some_and(is_wanted))
                 .or(Some(chosen)),
@@ -91,7 +95,7 @@ impl Player<'_> {
         let mut leg =
             Leg { to: here + IDLE_LEG_STEPS, real_ms: None, rate: speed.factor(), choices };
         if let Some(to) = self.next_wait() {
-            let at_ms = self.run.with_outline(self.depth, |stops| stops.ms_at(to)).unwrap_or(0);
+            let at_ms = self.run.with_outline(self.shown, |stops| stops.ms_at(to)).unwrap_or(0);
             let virtual_ms = (at_ms as f64 - self.playback.display_ms).max(0.0);
             let rate = speed.factor().max(virtual_ms / (MAX_TRAVEL_MS * speed.slowdown()));
             leg = Leg { to, real_ms: Some(virtual_ms / rate), rate, choices };
@@ -159,7 +163,7 @@ impl Player<'_> {
         if !self.waits() {
             return;
         }
-        let narrated = Narrated::new(self.run, self.depth);
+        let narrated = Narrated::new(self.run, self.shown);
         if let Importance::Routine(routine) = narrated.importance {
             self.playback.routines.push((routine, self.run.position()));
         }
@@ -180,7 +184,7 @@ impl Player<'_> {
 
     /// Waits longer if a demonstration defines a word here.
     pub(in crate::store) fn hold_for_definition(&mut self) {
-        let step = self.playback.narrated_step(self.run, self.depth);
+        let step = self.playback.narrated_step(self.run, self.shown);
         if let Some(definition) = self.run.definition(&step, self.locale, self.depth) {
             self.hold_for(&definition);
         }

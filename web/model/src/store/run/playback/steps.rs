@@ -36,7 +36,7 @@ impl Player<'_> {
         self.playback.pause();
         self.run.user.has_moved = true;
         let start = self.run.position();
-        let narration = Narrated::new(self.run, self.depth);
+        let narration = Narrated::new(self.run, self.shown);
         // An animation needs its steps to be recorded. Running them twice would delay its start.
         if self.playback.has_reduced_motion() || end > self.run.timeline.len() {
             while self.run.position() < end && self.run.timeline.step() {}

@@ -6,20 +6,20 @@ use crate::store::base::prefs::Depth;
 use crate::store::run::RunState;
 use crate::store::run::player::{Player, delivers};
 use narration::StepReports;
-use stops::Stops;
+use stops::{Shown, Stops};
 use timeline::EventKinds;
 
 /// Maximum number of steps that are searched for the delivery of the selected message.
 const MAX_STEPS_TO_DELIVERY: usize = 2_000;
 
 impl RunState {
-    pub(crate) fn with_outline<T>(&self, depth: Depth, read: impl FnOnce(&mut Stops) -> T) -> T {
-        read(&mut self.readers.outline.borrow_mut().of(&self.timeline, depth))
+    pub(crate) fn with_outline<T>(&self, shown: Shown, read: impl FnOnce(&mut Stops) -> T) -> T {
+        read(&mut self.readers.outline.borrow_mut().of(&self.timeline, shown))
     }
 
     /// Returns the outline's stop at the current position, if it has one.
-    pub(crate) fn stop(&self, depth: Depth) -> Option<stops::Stop> {
-        self.with_outline(depth, |stops| stops.at(self.position()))
+    pub(crate) fn stop(&self, shown: Shown) -> Option<stops::Stop> {
+        self.with_outline(shown, |stops| stops.at(self.position()))
     }
 
     /// Iterates over the positions of the script's marks and captions.
@@ -29,19 +29,20 @@ impl RunState {
     }
 
     /// Returns the narration of the current step, with the reasons that are slow to verify.
-    pub(crate) fn explain_step(&self, depth: Depth) -> StepReports {
+    pub(crate) fn explain_step(&self, shown: Shown) -> StepReports {
+        let depth = shown.depth;
         let explain = || {
             let step = self.abridge(depth, narration::explain_step(&self.timeline, depth));
             let is_quiet =
                 self.timeline.summary_at(self.position()).kinds.contains(EventKinds::QUIET);
             if (step.is_event || !is_quiet)
-                && let Some(stop) = self.stop(depth)
+                && let Some(stop) = self.stop(shown)
             {
                 return stop.tell(&self.timeline, depth, step);
             }
             step
         };
-        self.readers.explanation.get(&self.timeline, depth, explain)
+        self.readers.explanation.get(&self.timeline, shown, explain)
     }
 
     /// Shortens `step`, a description of the current step.
@@ -60,7 +61,7 @@ impl Player<'_> {
     pub(super) fn next_stop(&self) -> usize {
         let here = self.run.position();
         let chosen = self.chosen_stops().filter(|it| *it > here).min();
-        self.run.with_outline(self.depth, |stops| match chosen {
+        self.run.with_outline(self.shown, |stops| match chosen {
             Some(chosen) if self.run.origin.telling.is_told_by_marks => chosen,
             Some(chosen) => (here + 1..chosen).find(|it| stops.at(*it).is_some()).unwrap_or(chosen),
             None => stops.next_position(here),
@@ -72,7 +73,7 @@ impl Player<'_> {
         let here = self.run.position();
         let (earlier, later): (Vec<_>, Vec<_>) = self.chosen_stops().partition(|it| *it < here);
         let chosen = earlier.into_iter().max();
-        self.run.with_outline(self.depth, |stops| {
+        self.run.with_outline(self.shown, |stops| {
             let floor = chosen.unwrap_or(0);
             if later.is_empty() {
                 stops.previous_position(here).max(floor)

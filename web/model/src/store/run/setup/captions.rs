@@ -52,6 +52,7 @@ impl RunState {
                 line,
                 position,
                 caption: Some(caption),
+                withheld: Default::default(),
             });
         }
         self.timeline.seek(here);

@@ -1,11 +1,10 @@
 //! Finds the stops of a figure, and the write, election or repair that a step belongs to.
 
-use crate::store::base::prefs::Depth;
 use crate::store::run::RunState;
 use raft_core::NodeId;
 use std::mem::discriminant;
 use std::ops::RangeInclusive;
-use stops::{Episode, Stop, Stops};
+use stops::{Episode, Shown, Stop, Stops};
 
 /// The most steps between two stops of one episode.
 const MAX_GAP: usize = 500;
@@ -14,12 +13,12 @@ const MAX_STOPS_PER_SIDE: usize = 24;
 
 /// Returns whether a figure with this focus stops at the current step. The picture must have the
 /// sentence's main node. Of several nodes it needs two, because most sentences name the leader.
-pub(super) fn is_stop(run: &RunState, depth: Depth, focus: &[NodeId]) -> bool {
+pub(super) fn is_stop(run: &RunState, shown: Shown, focus: &[NodeId]) -> bool {
     if run.lab().is_script() {
         return true;
     }
-    run.stop(depth).is_some() && {
-        let named = &run.explain_step(depth).subject.nodes;
+    run.stop(shown).is_some() && {
+        let named = &run.explain_step(shown).subject.nodes;
         let shown = named.iter().filter(|node| focus.contains(node)).count();
         let is_about_focus = focus.is_empty() || named.first().is_none_or(|it| focus.contains(it));
         is_about_focus && shown >= named.len().min(focus.len()).min(2)
@@ -31,19 +30,19 @@ pub(super) fn adjacent_stop(
     run: &mut RunState,
     position: usize,
     is_later: bool,
-    depth: Depth,
+    shown: Shown,
     focus: &[NodeId],
 ) -> Option<usize> {
     (1..=MAX_GAP).find_map(|distance| {
         let next = if is_later { position + distance } else { position.checked_sub(distance)? };
         go_to(run, next);
-        (run.position() == next && is_stop(run, depth, focus)).then_some(next)
+        (run.position() == next && is_stop(run, shown, focus)).then_some(next)
     })
 }
 
 /// Returns the steps of the write, the election or the repair that the current step belongs to.
 /// After a fault, that is what follows from it, and at rest it is what has happened last.
-pub(super) fn of_current_step(run: &mut RunState, depth: Depth) -> RangeInclusive<usize> {
+pub(super) fn of_current_step(run: &mut RunState, shown: Shown) -> RangeInclusive<usize> {
     let here = run.position();
     let is_action = |position| run.timeline.inputs().actions().any(|(at, _)| at + 1 == position);
     let is_repair = |stop: &Stop| run.timeline.journal().repair_scope(stop.position).is_some();
@@ -52,7 +51,7 @@ pub(super) fn of_current_step(run: &mut RunState, depth: Depth) -> RangeInclusiv
         // The episodes of a repair alternate with those of its appends and of other followers.
         is_same_kind || is_repair(earlier) && is_process(later) && !is_action(later.position)
     };
-    let steps = run.with_outline(depth, |outline| {
+    let steps = run.with_outline(shown, |outline| {
         let anchor = anchor(outline, here)?;
         let (mut first, mut last) = (anchor.clone(), anchor);
         for _ in 0..MAX_STOPS_PER_SIDE {
@@ -72,19 +71,24 @@ pub(super) fn of_current_step(run: &mut RunState, depth: Depth) -> RangeInclusiv
     steps.unwrap_or(here..=here)
 }
 
+/// Returns the write, the read, the election or the repair that the current step belongs to.
+pub(in crate::store::screen) fn episode_of_step(run: &RunState, shown: Shown) -> Option<Episode> {
+    run.with_outline(shown, |outline| anchor(outline, run.position())).map(|stop| stop.episode)
+}
+
 /// Returns the nodes that the stops within `steps` are about, in the order of their appearance. Of
 /// a repair, these are the leader and the follower that is repaired next.
 pub(super) fn nodes_taking_part(
     run: &mut RunState,
     steps: &RangeInclusive<usize>,
-    depth: Depth,
+    shown: Shown,
 ) -> Vec<NodeId> {
     let here = run.position();
     let (mut nodes, mut repaired) = (Vec::new(), None);
     for position in steps.clone().take(MAX_GAP * MAX_STOPS_PER_SIDE) {
         go_to(run, position);
-        let Some(stop) = run.stop(depth) else { continue };
-        let named = &run.explain_step(depth).subject.nodes;
+        let Some(stop) = run.stop(shown) else { continue };
+        let named = &run.explain_step(shown).subject.nodes;
         if let Episode::Repair(follower) = stop.episode
             && (repaired.is_none() || position <= here)
         {

@@ -39,6 +39,7 @@ fn the_names_of_the_lines_stay_the_same() {
         selected-by-user true
         diagram storage
         focus-nodes 2 1
+        hard-state-on-cue true
         tab network
         period 100 200
         key-steps false

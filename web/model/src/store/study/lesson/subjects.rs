@@ -178,8 +178,8 @@ impl Director<'_> {
     /// unanswered question in that picture, if any.
     fn demand(&self, cues: &Cues, subject: Subject, question: Option<&Question>) -> Demand {
         let (run, DiagramChoice { diagram, focus, .. }) = (&self.run.timeline, cues.choice.clone());
-        let hidden = Layers::ALL.without(cues.shown_layers());
-        let look = Look { diagram, depth: cues.view.depth, focus, hidden };
+        let withheld = Layers::ALL.without(cues.shown_layers());
+        let look = Look { diagram, focus, withheld, ..Look::of_logs(cues.view.depth) };
         Demand::of(&Request {
             room: Room { fit: Fit::Tight, ..Room::default() },
             narrated: Narrated { nodes: subject.nodes.clone(), ..Narrated::default() },

@@ -378,11 +378,11 @@ fn an_incomplete_set_is_wrong_but_any_node_of_a_node_question_is_right() {
 }
 
 #[test]
-fn only_the_list_of_keys_opens_in_the_presentation_of_a_lesson() {
+fn only_the_keys_and_the_legend_open_in_the_presentation_of_a_lesson() {
     let mut store = store();
     store.reduce(View::Open(Panel::Present));
     store.reduce(View::TogglePresentation);
-    for key in ["v", "s", "n", "q", "w", "u", "o", "l", "e"] {
+    for key in ["v", "s", "n", "q", "w", "u", "o", "e"] {
         let action = crate::keyboard::action(key, crate::keyboard::Focus::Other);
         let effects = store.reduce(action.expect("the key is bound"));
         let expected: &[Effect] = if key == "v" { &[Effect::OpenSpeakerWindow] } else { &[] };

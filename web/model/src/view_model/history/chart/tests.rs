@@ -171,7 +171,7 @@ fn a_slide_keeps_the_chart() {
     let mut store = after_crash(3, 5);
     let figures = drawing(&store).description.clone();
     store.reduce(View::OpenTab(Tab::Chart));
-    store.reduce(Lecture::Add(Addition::Screen));
+    store.act(Lecture::Add(Addition::Screen));
     store.reduce(Lecture::OpenSaved(1, 0));
     assert!(
         matches!(slide_drawing(&store), Some(SlideDrawingVm::Chart(it)) if it.description == figures)

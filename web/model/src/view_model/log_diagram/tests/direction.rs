@@ -49,7 +49,7 @@ fn marks(store: &Store, vm: DiagramVm) -> String {
         text += &format!("\n{} {groups:?}", drawing.height);
     }
     let messages = Vec::from_iter(vm.messages.messages.iter().map(|it| it.id));
-    text + &format!("\n{messages:?} {:?}", store.screen().shown_layers())
+    text + &format!("\n{messages:?} {:?}", store.screen().introduced_layers())
 }
 
 #[test]

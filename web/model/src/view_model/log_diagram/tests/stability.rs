@@ -15,6 +15,7 @@ use cluster::prng::Prng;
 use cluster::view::NodeView;
 use diagram::fixture::moves::{Reason, Watcher};
 use diagram::fixture::oracle::{self, Oracle};
+use diagram::request::layers::{Layer, Layers};
 use diagram::request::look::Diagram;
 use diagram::{Arrangement, CellSize, DiagramVm, Drawing, Ground, Point, Role, Scale};
 use std::collections::BTreeMap;
@@ -99,22 +100,29 @@ fn is_opened(lane: &Drawing) -> bool {
 }
 
 /// Asserts that a running node's lane shows its four named values and, for a follower, `Match`,
-/// `Next` and a block for each element of `Inflights`.
+/// `Next` and a block for each element of `Inflights`, unless their layers are left out.
 fn assert_complete(store: &Store, vm: &DiagramVm, node: &NodeView, at: &str) {
     let (lane, log) = (vm.lane(node.id), node.log);
     let values = Vec::from_iter(lane.all(Role::Value).map(|it| it.words()));
-    assert_eq!(values.len(), 4, "{at}");
-    assert!(values[0].starts_with("Storage ") && values[1].starts_with("unstable"), "{at}");
-    assert!(!is_opened(lane) || lane.words(Role::Disk).contains(", Commit "), "{at}");
-    assert_eq!(
-        values[2..],
-        [format!("committed {}", log.committed), format!("applied {}", log.applied)]
-    );
+    let all = [
+        (Layer::Storage, "Storage ".to_owned()),
+        (Layer::Unstable, "unstable".to_owned()),
+        (Layer::Committed, format!("committed {} ", log.committed)),
+        (Layer::Applied, format!("applied {} ", log.applied)),
+    ];
+    let expected = Vec::from_iter(all.iter().filter(|(layer, _)| vm.look.shows(*layer)));
+    assert_eq!(values.len(), expected.len(), "{at}");
+    for (value, (_, start)) in values.iter().zip(expected) {
+        assert!(format!("{value} ").starts_with(start), "{at}: {value}");
+    }
+    let has_hard_state = lane.words(Role::Disk).contains(", Commit ");
+    assert_eq!(has_hard_state, is_opened(lane) && vm.look.shows(Layer::HardState), "{at}");
     let nodes = store.lab().nodes();
     let leaders = Vec::from_iter(nodes.iter().filter(|it| !it.progress.is_empty()));
     if let [leader] = leaders[..]
         && let Some(progress) = leader.progress.iter().find(|it| it.follower == node.id)
         && leader.id != node.id
+        && vm.look.shows(Layer::Progress)
     {
         let words = lane.words(Role::Progress).replace('*', "");
         // With more than three lanes or in Storage, a phone can leave these values to their carets.
@@ -156,7 +164,7 @@ fn narrated_command(store: &Store) -> Option<String> {
 /// Describes how the picture disagrees with its English headline: it folds an entry that the
 /// headline names, or lacks the delivered message or that message's outcome.
 fn faults_beside_headline(store: &Store, vm: &DiagramVm, is_in_repair: bool) -> Vec<String> {
-    let description = store.playback.narrated_step(&store.run, store.screen().depth());
+    let description = store.playback.narrated_step(&store.run, store.screen().shown());
     let headline = description.headline_text(Locale::EN).to_string();
     // The columns of a repair are fixed, so only its own rejections are sure to be in view.
     let is_exempt = is_in_repair && !headline.contains(" reject");
@@ -181,6 +189,7 @@ fn faults_beside_headline(store: &Store, vm: &DiagramVm, is_in_repair: bool) -> 
     };
     let has_arrow = vm.all(Role::Route).any(|it| it.has_class("route__tip"));
     if description.is_event
+        && vm.look.shows(Layer::Traffic)
         && store.run.timeline.events().iter().any(is_delivery)
         && !(has_arrow && vm.words(Role::MessageLabel).iter().any(has_outcome))
     {
@@ -221,7 +230,8 @@ impl Film {
         let choice = store.screen().diagram();
         let is_focused = choice.diagram == Diagram::Storage || !choice.focus.is_empty();
         // The command can be in a log that the user has made a thin line.
-        let command = narrated_command(store).filter(|_| !is_focused);
+        let command =
+            narrated_command(store).filter(|_| !is_focused && !choice.hidden.has(Layer::Commands));
         let locale = store.locale();
         let widths = panes.iter().map(|(size, _)| size.width as i32);
         let extremes = [widths.clone().min(), widths.max()];
@@ -279,6 +289,17 @@ fn nothing_overlaps_or_jumps_in_storage_or_with_a_focus() {
     assert_still_in_scenarios(&[("focus-nodes", "1,3")]);
 }
 
+#[test]
+#[ignore = "takes long: cargo xtask test"]
+fn nothing_overlaps_or_jumps_with_hidden_layers() {
+    let rng = &mut cluster::prng::Prng::stream(sweep::first_seed(), 0);
+    let mut random = || diagram::fixture::random_layers(rng, Layers::SWITCHABLE).words();
+    let of_repair =
+        "unstable,storage,committed,applied,ready,voters,election,state-machine,clients";
+    let lists = [of_repair.to_owned(), random(), random()];
+    assert_still_in_scenarios(&lists.each_ref().map(|it| ("hide", it.as_str())));
+}
+
 /// Films the scenarios once with each of these options.
 fn assert_still_in_scenarios(options: &[(&str, &str)]) {
     let runs = script::library::ALL.iter().flat_map(|&id| options.iter().map(move |it| (id, *it)));
@@ -289,7 +310,7 @@ fn assert_still_in_scenarios(options: &[(&str, &str)]) {
         store.reduce(Time::Seek(0));
         for locale in [Locale::EN, Locale::ZH].into_iter().cycle() {
             store.reduce(View::Locale(locale));
-            film.add(&mut store, id);
+            film.add(&mut store, &format!("{id} with {option:?}"));
             if store.position() >= end || !store.run.timeline.step_until(Stop::Event) {
                 break;
             }

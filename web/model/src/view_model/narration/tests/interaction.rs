@@ -161,7 +161,7 @@ fn a_restart_that_makes_a_rejection_certain_offers_to_skip_to_it() {
 fn outside_a_tour_a_caption_does_not_replace_the_explanation() {
     let store = store(&[("scenario", "joint-auto-leave"), ("mark", "joint")]);
     let vm = narration(store.scene(), store.screen(), &store.playback, &store.selection);
-    let reasons = store.run.explain_step(store.screen().depth()).render_reasons(Locale::EN);
+    let reasons = store.run.explain_step(store.screen().shown()).render_reasons(Locale::EN);
     assert!(vm.caption.is_some());
     assert_eq!(vm.explanation, reasons);
 }

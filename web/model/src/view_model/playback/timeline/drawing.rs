@@ -1,5 +1,5 @@
 //! Draws the timeline with a small, fixed number of SVG paths, however long the run is.
-mod markers;
+pub(super) mod markers;
 
 use super::axis::{Axis, MIN_HEIGHT_FOR_NAMES, is_crowded};
 use super::exchange::Exchange;

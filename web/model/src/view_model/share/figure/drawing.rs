@@ -17,8 +17,8 @@ use crate::view_model::rich_text::plain;
 use causes::calls::AtCall;
 use diagram::Marks;
 use diagram::request::inspected::Inspected;
+use diagram::request::layers::Layer;
 use diagram::request::look::Diagram;
-use diagram::request::look::Layer;
 use diagram::request::moment::Call;
 use diagram::request::room::Fit;
 use diagram::{Demand, PaneSize, Request, Still};
@@ -121,7 +121,7 @@ fn with_request(store: &Store, stop: FigureStop, size: PaneSize, visit: &mut dyn
     request.selection.shown_nodes = (!focus.is_empty()).then(|| focus.clone());
     (request.room.fit, request.room.prefers_commands) = (Fit::Natural, true);
     if request.look.diagram == Diagram::Logs {
-        request.look.hidden.insert(Layer::Ready);
+        request.look.withheld.insert(Layer::Ready);
     }
     let StopKind::Line(reach) = stop.kind else { return visit(request) };
     let step = store.run.step_calls();
@@ -131,7 +131,7 @@ fn with_request(store: &Store, stop: FigureStop, size: PaneSize, visit: &mut dyn
     };
     // A follower's function knows nothing of its leader's `Progress`.
     if state.left.view.role != StateType::Leader {
-        request.look.hidden.insert(Layer::Progress);
+        request.look.withheld.insert(Layer::Progress);
     }
     visit(request.within(Call { calls: &step.calls, reach, state }, Inspected::default()));
 }
@@ -140,7 +140,8 @@ fn with_words(store: &Store, stop: FigureStop, picture: Still, width: Width) -> 
     let scene = store.scene();
     if let StopKind::Line(reach) = stop.kind {
         let headline = sentence(scene, &store.playback).map(|it| it.text).unwrap_or_default();
-        let code = code(scene.locale, &store.run.step_calls(), reach, width.max_code_lines());
+        let code = code(scene.locale, &store.run.step_calls(), reach, width.max_code_lines())
+            .filter(|_| store.screen().look().shows(Layer::Code));
         return StopVm { picture, code, headline, reason: String::new() };
     }
     let told = narration(scene, store.screen(), &store.playback, &store.selection);

@@ -3,7 +3,6 @@ use crate::action::{Client, Command, Run, StartAction, Time, View};
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::prefs::{Depth, Motion, StopAt, Tab};
-use crate::store::screen::network::NetworkPlace;
 use crate::view_model::narration::{self, Offer};
 use cluster::input::{Input, NodeInput};
 use expect_test::expect;
@@ -23,7 +22,7 @@ fn watch(store: &mut Store, action: StartAction) -> String {
 
 /// Returns the headline and the reasons of the current step.
 fn narration(store: &Store) -> String {
-    let (step, locale) = (store.run.explain_step(store.screen().depth()), store.locale());
+    let (step, locale) = (store.run.explain_step(store.screen().shown()), store.locale());
     let reasons = ::narration::rich_text::plain(&step.render_reasons(locale));
     format!("{} | {reasons}", step.headline_text(locale))
 }
@@ -56,6 +55,7 @@ fn following_the_proposal_ends_when_it_is_applied() {
     let mut store = start_page();
     expect![[r#"
         n1 appends x=1 to its log as entry 7.
+        n1 has persisted x=1.
         n1 appends x=1 to Storage.
         n1 sends x=1 to n2.
         x=1 leaves n1’s unstable.
@@ -106,6 +106,7 @@ fn stepping_reaches_the_sentences_that_playback_stops_at() {
     let played = watch(&mut start_page(), StartAction::FollowProposal);
     let mut store = start_page();
     store.reduce(View::StepSize(StopAt::Headline));
+    store.reduce(crate::action::Select::Diagram(crate::subject::Diagram::Storage));
     let mut stepped = (0..60).map(|_| {
         store.reduce(Time::Step);
         store.watch_playback();
@@ -278,7 +279,7 @@ fn the_narration_changes_only_at_the_stops_of_guided_playback() {
         shown.push(
             store
                 .playback
-                .narrated_step(&store.run, store.screen().depth())
+                .narrated_step(&store.run, store.screen().shown())
                 .headline_text(store.locale()),
         );
     }
@@ -293,9 +294,7 @@ fn definitions(action: StartAction, locale: &str) -> (Vec<(String, String, usize
     store.playback.motion = Motion::Full;
     store.reduce(View::OpenTab(Tab::Node));
     store.reduce(Command::Start(action));
-    if action == StartAction::FollowProposal {
-        assert_eq!(store.screen().network_place(), Some(NetworkPlace::Tab));
-    }
+    assert_eq!(store.screen().network_place(), None);
     let (mut shown, mut ms) = (Vec::<(String, String, usize)>::new(), 0);
     while store.playback.is_playing() {
         let vm =
@@ -317,6 +316,7 @@ fn definitions(action: StartAction, locale: &str) -> (Vec<(String, String, usize
 fn a_demonstration_defines_a_word_at_the_step_that_is_about_it() {
     let first = [
         ("unstable", "n1 appends x=1 to its log"),
+        ("WAL", "n1 has persisted x=1"),
         ("Storage", "n1 appends x=1 to Storage"),
         ("unstable", "x=1 leaves n1’s unstable"),
         ("committed", "n1 knows that x=1 is committed"),
@@ -325,12 +325,12 @@ fn a_demonstration_defines_a_word_at_the_step_that_is_about_it() {
     let cases = [
         (StartAction::FollowProposal, &first[..]),
         (StartAction::Reconnect, &[("RejectHint", "RejectHint 4")]),
-        (StartAction::CrashLeader, &[("committed", "n1 crashes")]),
+        (StartAction::CrashLeader, &[("WAL", "n1 crashes")]),
     ];
     for locale in ["en", "zh"] {
         for (action, expected) in cases {
             let (shown, ms) = definitions(action, locale);
-            assert!(ms <= 45_000, "{locale}: {ms} ms");
+            assert!(ms <= 50_000, "{locale}: {ms} ms");
             assert_eq!(shown.len(), expected.len(), "{shown:?}");
             for ((definition, headline, ms), (word, event)) in shown.iter().zip(expected) {
                 assert!(definition.contains(word) && *ms >= 5_000, "{definition}: {ms} ms");

@@ -72,7 +72,7 @@ fn a_slide_keeps_the_letter_of_its_follower() {
     let options = [("scenario", "figure-7"), ("diagram", "backoff"), ("keys", "page")];
     let mut store = Store::with_options(&options);
     store.reduce(Select::BackoffOf(7));
-    store.reduce(Lecture::Add(Addition::Screen));
+    store.act(Lecture::Add(Addition::Screen));
     store.reduce(Lecture::OpenSaved(1, 0));
     assert!(store.current_slide().is_some());
     assert_eq!(drawn(&store).words(Role::Choice).last().unwrap(), "(f) n7");

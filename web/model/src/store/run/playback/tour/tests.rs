@@ -126,7 +126,7 @@ fn a_tour_shows_every_caption_and_has_the_same_stops_both_ways() {
         assert_eq!(captions.len(), store.run.setup.notes.captions.len(), "{id}");
         let limit = if *id == "two-leaders" { 25 } else { 65 };
         let is_played = |it: &&usize| {
-            let stop = store.run.with_outline(store.screen().depth(), |stops| stops.at(**it));
+            let stop = store.run.with_outline(store.screen().shown(), |stops| stops.at(**it));
             stop.is_none_or(|stop| stop.importance >= stops::Importance::Notable)
         };
         assert!((7..limit).contains(&stops.iter().filter(is_played).count()), "{id}: {stops:?}");

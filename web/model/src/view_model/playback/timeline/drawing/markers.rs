@@ -1,5 +1,6 @@
 //! Draws the markers for faults, violations and the steps that match the event filter.
 use super::{Axis, LaneLayout, PathVm, TOP_MARGIN, path_for_class};
+use crate::i18n::{Key, keys};
 use std::fmt::Write;
 use timeline::{EventKinds, Timeline};
 
@@ -113,6 +114,16 @@ const MARKER_STYLES: &[MarkerStyle] = &[
         draw: draw_vertical_line,
     },
 ];
+
+/// Returns the marker of a crash, a restart and a fault around a point, each with its meaning.
+pub fn marker_samples(x: i32, y: i32) -> impl Iterator<Item = (PathVm, Key)> {
+    let meanings = [keys::MARKS_CRASH, keys::MARKS_RESTART, keys::MARKS_FAULT];
+    MARKER_STYLES.iter().zip(meanings).map(move |(style, meaning)| {
+        let mut data = String::new();
+        (style.draw)(&mut data, x, y);
+        (PathVm { class: style.class, data }, meaning)
+    })
+}
 
 fn draw_tick(path: &mut String, x: i32, y: i32, height: i32) {
     let top = y - height / 2 - TICK_OVERHANG;

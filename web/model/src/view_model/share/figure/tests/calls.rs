@@ -155,19 +155,19 @@ fn the_stops_of_maybe_append_with_a_conflict_are_its_lines() {
         let lastnewi = prev.index + ents.len() as u64; lastnewi = 7
             ents | prev 2, term 1 | committed 7 | lastnewi 7
         let mut ci = self.find_conflict(ents, events); ci = 3
-            ents | prev 2, term 1 | committed 7 | lastnewi 7 | ci 3
+            ents | prev 2, term 1 | ci 3 | committed 7 | lastnewi 7
         if ci == 0 { 3 == 0 is false
-            ents | prev 2, term 1 | committed 7 | lastnewi 7 | ci 3
+            ents | prev 2, term 1 | ci 3 | committed 7 | lastnewi 7
         } else if ci <= self.committed { 3 <= 2 is false
-            ents | prev 2, term 1 | committed 7 | lastnewi 7 | ci 3
+            ents | prev 2, term 1 | ci 3 | committed 7 | lastnewi 7
         let offset = prev.index + 1; offset = 3
-            ents | prev 2, term 1 | committed 7 | lastnewi 7 | ci 3 | offset 3
+            ents | prev 2, term 1 | ci 3 | offset 3 | committed 7 | lastnewi 7
         self.append(&ents[(ci - offset) as usize..], events); → 7
-            ents | prev 2, term 1 | committed 7 | lastnewi 7 | ci 3 | offset 3
+            ents | prev 2, term 1 | ci 3 | offset 3 | committed 7 | lastnewi 7
         self.commit_to(min(committed, lastnewi))?; committed 2 → 7
-            ents | prev 2, term 1 | committed 7 | lastnewi 7 | ci 3 | offset 3
+            ents | prev 2, term 1 | ci 3 | offset 3 | committed 7 | lastnewi 7
         Ok(Some(lastnewi)) → 7
-            ents | prev 2, term 1 | committed 7 | lastnewi 7 | ci 3 | offset 3
+            ents | prev 2, term 1 | ci 3 | offset 3 | committed 7 | lastnewi 7
     "#]].assert_eq(&String::from_iter(figure.stops.iter().map(line_and_variables)));
 
     let [first, .., last] = &figure.stops[..] else { panic!("the call has several stops") };

@@ -185,7 +185,11 @@ impl Frame<'_> {
         // such headlines are true.
         let (depth, locale) = (store.screen().depth(), store.locale());
         let of_state = narration::describe_step(store.lab(), &[], depth);
-        let own = [store.run.explain_step(depth), store.run.describe_step(depth), of_state];
+        let own = [
+            store.run.explain_step(store.screen().shown()),
+            store.run.describe_step(depth),
+            of_state,
+        ];
         let is_result = narration.is_result;
         if is_result {
             if self.check_result(&format!("{} {}", self.headline, plain(&narration.explanation))) {
@@ -200,7 +204,7 @@ impl Frame<'_> {
         }
         if self.headline.contains("no node has marked") {
             let committed = self.drawn.run.nodes.iter().map(|it| it.log.committed).max();
-            let description = store.run.explain_step(depth);
+            let description = store.run.explain_step(store.screen().shown());
             assert!(committed < description.subject.indexes.iter().copied().max());
         } else if depth == Depth::Etcd && self.headline.contains(" committed") && !is_result {
             // A result comes after the commit. `check_result` has compared it with the logs.
