@@ -25,6 +25,9 @@ async fn each_kind_of_value_in_the_diagram_answers_why() -> Result {
         app.page.click(css).await?;
         app.wait_for_text("why-title", title).await?;
     }
+    assert_eq!(app.page.count("[data-name=causes]").await?, 0);
+    app.expect_accessible().await?;
+    app.click("why-chain").await?;
     app.wait_for_text("why-next", "Step").await?;
     app.expect_accessible().await?;
     app.finish().await
@@ -37,9 +40,11 @@ async fn the_keyboard_asks_from_the_node_tab_and_follows_a_cause_into_the_source
     let focus = "document.querySelector('[data-field=\"raftLog.committed\"]').focus()";
     app.page.js(focus).await?;
     app.keys("Tab Enter").await?;
+    app.wait_for_text("why-answer", "committed").await?;
+    // Close, the list of values, Earlier and Later come before the button for the chain.
+    app.keys("Tab Tab Tab Tab Tab Enter").await?;
     app.wait_for_text("causes", "n1 appends x=1").await?;
-    // Close, the list of values, Earlier and Later come before the first row.
-    app.keys("Tab Tab Tab Tab Tab Enter Enter").await?;
+    app.keys("Tab Enter Enter").await?;
     app.wait_for_text("source-title", "RaftLog::maybe_append").await?;
     app.keys("Escape").await?;
     app.wait_for_text("why-title", "Why is committed 2?").await?;
@@ -51,6 +56,7 @@ async fn a_phone_shows_the_answer_and_the_route_in_chinese() -> Result {
     let app = App::open(Size::PHONE, &format!("{AFTER_COMMIT}&locale=zh")).await?;
     app.page.click(".log-value[data-why='2 Committed']").await?;
     app.wait_for_text("why-title", "committed 为什么是 2？").await?;
+    app.click("why-chain").await?;
     app.wait_for_text("route", "Ready").await?;
     app.expect_accessible().await?;
     app.finish().await

@@ -1,4 +1,4 @@
-//! The Why panel: the step that set a value, and the chain of its causes.
+//! The Why panel: the meaning of a value, its reason, and on request the chain of its causes.
 
 use super::calls::host_tag;
 use super::load_texts::LoadTexts;
@@ -52,16 +52,33 @@ pub(crate) fn causes(props: &Props) -> Html {
     let follow = vm.follow.clone().map(|label| {
         Button::new("why-follow", label, "Y", Code::Follow(Direction::Next)).render(dispatch)
     });
+    let unchanged = vm.note.as_ref().filter(|_| vm.change.is_none());
     html! {
         <>
-            <LoadTexts table={Table::Source} locale={props.locale} dispatch={dispatch.clone()} />
+            { for wait_before }
+            if let Some(change) = &vm.change { <p class="causes__answer" data-name="why-answer">{ reason(change) }</p> }
+            if let Some(note) = unchanged { <p class="note" data-name="why-note">{ note.clone() }</p> }
+            { for wait_after }
             <div class="causes__bar">
                 <span>{ vm.owner.clone() }</span>
                 { adjacent(props, "why-earlier", &vm.earlier) }
                 { adjacent(props, "why-later", &vm.later) }
+                <button type="button" class="button" data-name="why-chain" aria-expanded={vm.shows_chain.to_string()}
+                    onclick={on_click(dispatch, Why::ToggleChain)}>{ props.text(keys::WHY_CHAIN) }</button>
                 { for follow }
             </div>
-            { for wait_before }
+            if vm.shows_chain { { chain(props) } }
+            if let Some(progress) = &vm.progress { <p class="note" data-name="why-progress">{ progress.clone() }</p> }
+        </>
+    }
+}
+
+/// Renders the steps that have led to the value, each with its code.
+fn chain(props: &Props) -> Html {
+    let (vm, dispatch) = (&*props.vm, &props.dispatch);
+    html! {
+        <>
+            <LoadTexts table={Table::Source} locale={props.locale} dispatch={dispatch.clone()} />
             <ol class="causes__rows" data-name="causes" aria-label={props.text(keys::WHY_CAUSES)}>
                 { for vm.chain.iter().map(|it| row(props, it, None)) }
                 if vm.has_more {
@@ -69,15 +86,13 @@ pub(crate) fn causes(props: &Props) -> Html {
                 }
                 { for vm.conditions.iter().map(|it| row(props, it, Some("is-condition"))) }
             </ol>
-            if let Some(note) = &vm.note { <p class="note" data-name="why-note">{ note.clone() }</p> }
-            { for wait_after }
+            if let Some(note) = vm.note.as_ref().filter(|_| vm.change.is_some()) { <p class="note" data-name="why-note">{ note.clone() }</p> }
             if let Some(next) = &vm.next {
                 <div class="causes__next" data-name="why-next">
                     <h3>{ props.text(keys::WHY_NEXT) }</h3>
                     { message(props, next) }
                 </div>
             }
-            if let Some(progress) = &vm.progress { <p class="note" data-name="why-progress">{ progress.clone() }</p> }
         </>
     }
 }

@@ -38,9 +38,14 @@ pub struct WhyVm {
     pub owner: String,
     pub earlier: AdjacentVm,
     pub later: AdjacentVm,
+    /// What has set the value. It is the first sentence of `chain`.
+    pub change: Option<ReasonVm>,
+    /// Whether the user has asked for `chain`, `conditions`, `note` and `next`.
+    pub shows_chain: bool,
     /// What the value is waiting for, if anything.
     pub wait: Option<ReasonVm>,
-    /// Whether `wait` is shown before `chain`, because the current headline is about that wait.
+    /// Whether `wait` is shown before `change`, because it is the reason that holds now: the
+    /// headline is about it, or it keeps a `Progress` in its state.
     pub is_wait_first: bool,
     /// A sentence for each awaited message that was lost or did not bring the awaited result, with
     /// the step at which that happened.
@@ -158,7 +163,10 @@ pub fn why(scene: Scene, answer: &Answer) -> WhyVm {
             sentence: it.report.headline_text(scene.locale),
             reason: plain(&it.report.render_reasons(scene.locale)),
         }),
-        is_wait_first: answer.is_wait_narrated(scene.depth),
+        is_wait_first: matches!(answer.watch.variable, Variable::State(_))
+            || answer.is_wait_narrated(scene.depth),
+        change: chain.iter().find_map(|row| row.text.clone()),
+        shows_chain: scene.run.panels.shows_why_chain,
         endings: waiting.map_or(Vec::new(), |it| endings(scene, it)),
         follow: selected_entry(scene.run).map(|it| super::source::follow::label(scene, &it)),
         chain,
