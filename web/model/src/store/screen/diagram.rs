@@ -10,7 +10,10 @@ impl Screen<'_> {
     /// Returns the chosen diagram, or else that of the card. Logs takes the place of a diagram that
     /// cannot be drawn here.
     pub fn diagram(&self) -> DiagramChoice {
-        let choice = self.selection.diagram.clone().unwrap_or_else(|| self.diagram_of_card());
+        let mut choice = self.selection.diagram.clone().unwrap_or_else(|| self.diagram_of_card());
+        if choice.diagram == Diagram::Storage && choice.focus.is_empty() {
+            choice.focus = self.run.demonstrated_nodes();
+        }
         if choice.diagram == Diagram::Logs && self.has_network_in_place_of_logs() {
             return DiagramChoice::with_layers_of(Diagram::Network, &choice);
         }

@@ -22,6 +22,8 @@ use what_if::rehearsal::{Rehearsal, has_acknowledged_all};
 
 /// The leader at the opening of the start scenario.
 const LEADER: NodeId = 1;
+/// The follower that the leader can reach.
+const FOLLOWER: NodeId = 2;
 /// The partitioned follower with the stale tail.
 const STALE_FOLLOWER: NodeId = 3;
 /// The index of `x=1`, which the leader has just appended.
@@ -43,6 +45,11 @@ impl RunState {
     pub(crate) fn demonstration(&self) -> Option<StartAction> {
         let played = self.user.demonstrations.start_action?;
         (played.start..played.end).contains(&self.position()).then_some(played.action)
+    }
+
+    /// Returns the nodes that Storage opens throughout the current demonstration, if there is one.
+    pub(crate) fn demonstrated_nodes(&self) -> Vec<NodeId> {
+        self.demonstration().map_or_default(|_| vec![LEADER, FOLLOWER])
     }
 
     /// Defines the word that a `step` of a demonstration is the first to be about.

@@ -121,6 +121,12 @@ fn the_demonstration_of_a_crash_shows_the_empty_memory_beside_the_wal() {
     let vm = checked_diagram(&store, SIZE);
     assert_eq!(vm.lane(1).words(Role::Value), "Storage none | unstable none");
     assert!(vm.lane(1).words(Role::Disk).starts_with("WAL 1–6"));
+    store.playback.pause();
+    store.reduce(View::StepSize(StopAt::Headline));
+    while store.run.node(2).unwrap().term < 5 {
+        store.complete(Time::Step);
+        assert!(checked_diagram(&store, SIZE).lane(2).words(Role::Disk).starts_with("WAL 1–6"));
+    }
     assert!(store.offers().page.is_demonstrating);
     store.reduce(Select::ClickNode(2));
     assert!(store.screen().shows_tabs());
@@ -176,4 +182,12 @@ fn each_switch_of_the_legend_removes_its_layer_and_no_other() {
         assert!(legend(&store).switches.iter().all(|it| it.is_shown != (it.layer == switch.layer)));
         store.reduce(Select::Layer(switch.layer, true));
     }
+}
+
+#[test]
+fn steady_writes_in_a_presentation_leave_the_room_to_the_logs() {
+    let mut store = Store::with_options(&[("nodes", "5"), ("present", "")]);
+    store.reduce_from_user(Command::Load(100).into());
+    store.reduce(Time::Elapsed(500.0));
+    assert!(store.run.includes_load() && !store.screen().presents_chart());
 }

@@ -57,6 +57,23 @@ fn leader(store: &Store) -> u64 {
 }
 
 #[test]
+fn in_a_presentation_the_same_action_takes_about_the_same_time() {
+    let mut store = Store::with_options(&[("nodes", "5"), ("depth", "etcd"), ("present", "")]);
+    store.playback.motion = Motion::Full;
+    let [first, _, third] = [2, 3, 4].map(|index| {
+        store.reduce(Client::ProposeDraft);
+        store.reduce(Time::TogglePlay);
+        let applied_ms = (0..60_000_usize).step_by(FRAME_MS).find(|_| {
+            store.reduce(Time::Elapsed(FRAME_MS as f64));
+            store.lab().node_summaries().iter().all(|node| node.log.applied >= index)
+        });
+        store.playback.pause();
+        applied_ms.unwrap()
+    });
+    assert!(first.abs_diff(third) <= first / 4, "{first} ms, then {third} ms");
+}
+
+#[test]
 fn the_first_write_has_every_marker_and_later_ones_are_quick() {
     let mut store = five_nodes();
     let [first, _, third] = [(); 3].map(|()| watch(&mut store, Client::ProposeDraft));
