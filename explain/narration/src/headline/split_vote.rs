@@ -6,7 +6,7 @@ use crate::draft::Draft;
 use crate::fact::typed_args;
 use crate::format;
 use crate::step_context::StepContext;
-use cluster::event::Event;
+use cluster::event::{Event, NetworkEvent};
 use cluster::view::NodeView;
 use i18n::keys::*;
 use raft_core::{MessageType, NONE, NodeId, RaftEvent, StateType};
@@ -29,7 +29,11 @@ pub(super) fn votes_split(step: &StepContext, event: &Event) -> Option<Draft> {
         }
         _ => true,
     };
-    completes.then(|| describe(step, &split))
+    let draft = completes.then(|| describe(step, &split))?;
+    // The count of one of two equals would only repeat the headline.
+    let is_repeated = tied_pair(&split).is_some() && action.role_change().is_none();
+    let is_response = |it: &Event| matches!(it, Event::Network(NetworkEvent::Delivered { .. }));
+    Some(if is_repeated { action.cover(draft, is_response) } else { draft })
 }
 
 /// Describes a split vote that waits for the next election timeout.
@@ -62,14 +66,18 @@ fn free_voters(
     })
 }
 
+/// Returns the candidates, if there are two with the same number of votes.
+fn tied_pair(split: &SplitVote) -> Option<(NodeId, NodeId)> {
+    let [(a, of_a), (b, of_b)] = &split.candidates[..] else { return None };
+    (of_a.len() == of_b.len()).then_some((a.id, b.id))
+}
+
 fn describe(step: &StepContext, split: &SplitVote) -> Draft {
     let nodes = Vec::from_iter(split.candidates.iter().map(|(candidate, _)| candidate.id));
-    let draft = match &split.candidates[..] {
-        [(a, of_a), (b, of_b)] if of_a.len() == of_b.len() => {
-            Draft::new(TOLD_SPLIT_VOTE_EVEN, typed_args![a = a.id, b = b.id])
-        }
-        candidates => {
-            let counts = candidates.iter().map(|(candidate, votes)| {
+    let draft = match tied_pair(split) {
+        Some((a, b)) => Draft::new(TOLD_SPLIT_VOTE_EVEN, typed_args![a, b]),
+        None => {
+            let counts = split.candidates.iter().map(|(candidate, votes)| {
                 format!("{} ({})", format::node(candidate.id), votes.len())
             });
             let values = Arg::Text(Vec::from_iter(counts).join(", "));

@@ -27,6 +27,14 @@ fn a_split_vote_is_told_with_its_final_counts_and_names_the_voters_out_of_reach(
 }
 
 #[test]
+fn a_split_vote_does_not_repeat_the_count_of_one_candidate() {
+    let script = "cluster nodes=4 clock=off\ncampaign 1\ncampaign 2\nstabilize 1 2
+        deliver from=1 to=3\ndeliver from=2 to=4\nstabilize 3 4
+        deliver from=3 to=1\ndeliver from=4 to=2";
+    assert_narrates(script, &["n1 has 2 of 4 votes", "Split vote"], &["n2 has 2 of 4 votes"]);
+}
+
+#[test]
 fn a_split_vote_says_which_candidates_are_followers_again() {
     assert_narrates(
         "cluster nodes=5 clock=off\ncampaign 1\ncampaign 2\ncampaign 5\nstabilize 1 2 5

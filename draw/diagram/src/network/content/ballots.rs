@@ -15,8 +15,6 @@ pub(crate) struct Ballot {
     pub candidate: NodeId,
     pub is_granted: bool,
     pub is_pre_vote: bool,
-    /// See [`is_rival`].
-    pub is_rival: bool,
     pub hue: Hue,
 }
 
@@ -29,7 +27,6 @@ pub(super) fn ballots(context: &Context, palette: &Palette) -> Vec<Ballot> {
             candidate: node.id,
             is_granted,
             is_pre_vote: node.role == StateType::PreCandidate,
-            is_rival: is_rival(context, node),
             hue: palette.hue(node.term),
         }));
     }
@@ -44,15 +41,6 @@ pub(super) fn responses(context: &Context, node: &NodeView) -> Vec<(NodeId, bool
         StateType::Leader => winning_votes(context, node),
         StateType::Follower => Vec::new(),
     }
-}
-
-/// Returns true for every second candidate. Its votes need another look, because the candidates of
-/// one term have the same colour.
-pub(super) fn is_rival(context: &Context, node: &NodeView) -> bool {
-    let campaigns =
-        |it: &&NodeView| it.up && matches!(it.role, StateType::Candidate | StateType::PreCandidate);
-    let place = context.run.nodes.iter().filter(campaigns).position(|it| it.id == node.id);
-    place.is_some_and(|place| place % 2 == 1)
 }
 
 /// Returns the votes that have elected a leader, if the picture is about that moment. The leader

@@ -1,6 +1,6 @@
 //! What is written beside a node if the network has the whole pane: its role, and its vote or the
 //! votes that it has collected.
-use super::ballots::{is_rival, responses};
+use super::ballots::responses;
 use crate::content::head::answer;
 use crate::content::labels;
 use crate::content::style::RoleStyle;
@@ -48,7 +48,6 @@ pub(crate) struct Slots {
     /// The voters that fill the first slots.
     pub voters: Vec<NodeId>,
     pub is_pre_vote: bool,
-    pub is_rival: bool,
 }
 
 impl Head {
@@ -132,7 +131,6 @@ fn slots(context: &Context, node: &NodeView, granted: &[NodeId]) -> Vec<Slots> {
             needed: status::quorum_size(rules, members),
             voters: own.chain(others).filter(|it| members.contains(it)).copied().collect(),
             is_pre_vote: node.role == StateType::PreCandidate,
-            is_rival: is_rival(context, node),
         }
     };
     if config.voters_outgoing.is_empty() || !rules.holds(Rule::Raft(raft_core::Rule::JointQuorum)) {

@@ -9,8 +9,6 @@ use crate::network::layout::{Ring, Way};
 use sorting::SortWithKey;
 
 pub(super) const DENIED: &str = "is-denied";
-/// The votes of a candidate with this class are hollow.
-pub(super) const RIVAL: &str = "is-rival";
 
 const CROSS_RADIUS: i32 = 6;
 /// A cross is this part of its link away from the candidate's rim, so that two crosses are apart.
@@ -36,7 +34,7 @@ fn draw_one(ballot: &Ballot, ring: &Ring) -> Option<Group> {
         return Some(with_cross(group.variant(DENIED), at));
     }
     let class = if ballot.is_pre_vote { "ballot__arrow is-pre-vote" } else { "ballot__arrow" };
-    Some(group.variant(if ballot.is_rival { RIVAL } else { "" }).line(class, arrow(way, ahead)))
+    Some(group.line(class, arrow(way, ahead)))
 }
 
 pub(super) fn with_cross(group: Group, at: Point) -> Group {

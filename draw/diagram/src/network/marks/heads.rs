@@ -1,5 +1,5 @@
 //! The words beside the nodes if the network has the whole pane, and the label of a timer.
-use super::ballots::{DENIED, RIVAL, with_cross};
+use super::ballots::{DENIED, with_cross};
 use super::labels::{block, corner};
 use crate::content::labels;
 use crate::geometry::vector::Vector;
@@ -120,7 +120,6 @@ fn draw_slots(slots: &Slots, row: Row) -> Vec<Group> {
             groups.push(group.rect("vote-slot__box is-empty", area, 4));
             continue;
         };
-        let group = group.variant(if slots.is_rival { RIVAL } else { "" });
         let name = if has_names { labels::node(*voter) } else { voter.to_string() };
         let (group, name) =
             (group.rect("vote-slot__box", area, 4), Text::centred(name, Font::BOLD, area.centre()));
