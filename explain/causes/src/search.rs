@@ -26,9 +26,21 @@ pub struct Search {
     scan: Scan,
 }
 
-/// Returns the name of the function, if `query` is a signature in Go or Rust. The name of a Go
-/// method starts with the type of its receiver, as in `raftLog.maybeCommit`.
-pub fn declared_name(query: &str) -> Option<String> {
+/// Returns the name of the function, if `query` is a signature or a line that calls a method.
+pub fn function_name(query: &str) -> Option<String> {
+    declared_name(query).or_else(|| called_name(query))
+}
+
+/// The receiver of a call is a variable, whose name need not be that of its type.
+fn called_name(query: &str) -> Option<String> {
+    let (callee, _) = query.split_once('(').filter(|(_, rest)| !rest.trim().is_empty())?;
+    let (_, name) = callee.rsplit_once('.')?;
+    let is_name = !name.is_empty() && name.chars().all(|it| it.is_alphanumeric() || it == '_');
+    is_name.then(|| name.to_owned())
+}
+
+/// The name of a Go method starts with the type of its receiver, as in `raftLog.maybeCommit`.
+fn declared_name(query: &str) -> Option<String> {
     let is_keyword = |word: &&str| matches!(*word, "func" | "fn");
     let (_, rest) = query.split_once(query.split([' ', '(']).find(is_keyword)?)?;
     let (receiver, rest) = match rest.trim_start().strip_prefix('(') {
@@ -46,7 +58,7 @@ impl Search {
     /// Starts a search around the timeline's position. `starts_clock` says whether stepping past
     /// the end turns the virtual clock on.
     pub fn new(timeline: &Timeline, query: &str, locale: Locale, starts_clock: bool) -> Self {
-        let declared = declared_name(query);
+        let declared = function_name(query);
         let mut words = declared.as_deref().unwrap_or(query).split_whitespace();
         let word = words.next().unwrap_or_default();
         let mut matching = names::matching_or_message_field(word);

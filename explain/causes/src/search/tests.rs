@@ -53,7 +53,7 @@ fn a_name_is_found_in_either_language_and_in_any_case() {
 }
 
 #[test]
-fn a_pasted_signature_finds_its_function() {
+fn a_pasted_signature_or_call_finds_its_function() {
     let timeline = random_run(0);
     for (signature, expected) in [
         ("func (pr *Progress) MaybeDecrTo(rejected, matchHint uint64) bool {", "MaybeDecrTo"),
@@ -61,6 +61,7 @@ fn a_pasted_signature_finds_its_function() {
         ("func(r *raft)maybeCommit()", "raft.maybeCommit"),
         ("func stepLeader(r *raft, m pb.Message) error", "stepLeader"),
         ("pub(crate) fn maybe_decr_to(&mut self, rejected: u64)", "MaybeDecrTo"),
+        ("r.raftLog.maybeAppend(a, m.Commit)", "maybeAppend"),
     ] {
         let search = Search::new(&timeline, signature, Locale::EN, false);
         assert_eq!(search.names[0].etcd, expected, "{signature}");

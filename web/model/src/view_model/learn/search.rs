@@ -34,7 +34,7 @@ pub struct ResultVm {
 /// Returns the results, sorted so that titles with more words of the query come first. Returns
 /// `None` for a blank query.
 pub(super) fn search(scene: Scene, query: &str) -> Option<FoundVm> {
-    let declared = causes::search::declared_name(query);
+    let declared = causes::search::function_name(query);
     let query = declared.as_deref().and_then(|name| name.split('.').next_back()).unwrap_or(query);
     // Only ASCII is lowercased, so that an offset in the lowercased text is valid in the original.
     let query = query.to_ascii_lowercase();
@@ -56,7 +56,9 @@ pub(super) fn search(scene: Scene, query: &str) -> Option<FoundVm> {
             let text = result.excerpt.to_ascii_lowercase();
             let word = first.iter().find(|it| text.contains(*it)).unwrap_or(&first[0]);
             result.excerpt = excerpt(&result.excerpt, word);
-            found.push((words.len() - count_in(&heading), result));
+            // A lesson that starts with the query is about it, whatever its title is.
+            let is_topic = is_first_card(key) && words.len() > 1 && text.contains(query.trim());
+            found.push((if is_topic { 0 } else { words.len() - count_in(&heading) }, result));
         }
     }
     found.sort_with_key(|(missing_in_heading, _)| *missing_in_heading);
@@ -85,12 +87,9 @@ fn candidate(scene: Scene, key: &str, text: &str) -> Option<(ResultVm, String)> 
         };
         return Some((result, title));
     }
-    let [id, place, card] = Vec::from_iter(key.split(' ')).try_into().ok()?;
+    let [id, _, card] = Vec::from_iter(key.split(' ')).try_into().ok()?;
     let lesson = catalogue::title(id, scene.locale)?;
-    let heading = match place.parse() {
-        Ok(0) => format!("{lesson} {title}"),
-        _ => title.to_owned(),
-    };
+    let heading = if is_first_card(key) { format!("{lesson} {title}") } else { title.to_owned() };
     let result = ResultVm {
         title: title.to_owned(),
         place: lesson.to_owned(),
@@ -98,6 +97,11 @@ fn candidate(scene: Scene, key: &str, text: &str) -> Option<(ResultVm, String)> 
         action: Action::Study(Study::OpenCard { lesson: id.to_owned(), card: card.to_owned() }),
     };
     Some((result, heading))
+}
+
+/// The key of a card has its lesson, its place in that lesson, and its name.
+fn is_first_card(key: &str) -> bool {
+    key.split(' ').nth(1).is_some_and(|place| place.parse() == Ok(0))
 }
 
 /// Returns the part of `text` around the first `word`, or else its beginning.
@@ -144,6 +148,10 @@ mod tests {
             let found = results(locale, query);
             let is_challenge = |it: &ResultVm| format!("{:?}", it.action).contains("09-build");
             let scenario = Run::OpenScenario("figure-8".to_owned()).into();
+            assert!(
+                format!("{:?}", found[0].action).contains("lesson: \"08-only-the-own-term"),
+                "{found:#?}"
+            );
             assert!(found.iter().any(is_challenge), "{found:#?}");
             assert!(found.iter().take(8).any(|it| it.action == scenario), "{found:#?}");
         }
