@@ -31,6 +31,14 @@ const line = (text, role) => {
   return made;
 };
 
+/** Puts the title of a built-in lesson above the poster. The app then finds the lesson's text in the cache. */
+const showTitle = async (box) => {
+  if (!/^\d\d-[a-z-]+$/.test(query.lesson ?? '')) return;
+  const response = await fetch(`${BASE}lessons/${query.lesson}/${chinese ? 'zh' : 'en'}.txt`);
+  const title = response.ok && /^# (.+)$/m.exec(await response.text())?.[1];
+  if (title) box.prepend(element('h1', { textContent: title }));
+};
+
 /** Shows the poster and a progress bar, and returns the function that updates the bar. */
 const showProgress = () => {
   const box = element('div', { className: 'boot' });
@@ -42,6 +50,7 @@ const showProgress = () => {
   progress.setAttribute('aria-hidden', 'true');
   box.append(progress, line(message, 'status'));
   app.replaceChildren(box);
+  showTitle(box).catch(() => {}); // The app reports a lesson that does not load.
   return (share) => { if (share <= 1) progress.value = share; };
 };
 
