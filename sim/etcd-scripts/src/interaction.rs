@@ -48,6 +48,8 @@ pub struct Interaction {
     running: Option<RunningCommand>,
     /// Why the script cannot continue.
     failure: Option<ScriptError>,
+    /// The number of finished commands whose output has differed from the recorded one.
+    differences: usize,
     env: Env,
 }
 
@@ -59,6 +61,7 @@ impl Interaction {
             position: 0,
             running: None,
             failure: None,
+            differences: 0,
             env: Env::default(),
         }
     }
@@ -82,6 +85,11 @@ impl Interaction {
     /// Returns the error that stopped the script early, if any.
     pub fn failure(&self) -> Option<&ScriptError> {
         self.failure.as_ref()
+    }
+
+    /// Returns how many commands so far have had another output than the recorded one.
+    pub fn differences(&self) -> usize {
+        self.differences
     }
 
     /// Returns whether the script has ended or failed.
@@ -190,6 +198,7 @@ impl Interaction {
         let expected = directive.expected.clone();
         let matches =
             self.failure.is_none() && expected.as_deref().is_none_or(|text| *text == actual);
+        self.differences += usize::from(!matches);
         let expected = expected.unwrap_or_default();
         self.env.events.push(Event::Lab(LabEvent::ScriptOutput {
             line: directive.line,

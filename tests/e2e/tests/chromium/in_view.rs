@@ -19,6 +19,18 @@ async fn expect_in_view(page: &Page, css: &str) -> Result {
 }
 
 #[tokio::test]
+async fn the_mistake_of_a_script_file_is_in_view() -> Result {
+    let app = App::open(Size::new(1280, 585), "?nodes=3").await?;
+    for mistake in ["crash 9", "crush 1"] {
+        app.drop_files(&[("run.raft", &format!("cluster nodes=3\n{mistake}\n"))]).await?;
+        app.wait_for_text("problem", mistake).await?;
+        expect_in_view(&app.page, "[data-name=problem] > p").await?;
+        app.page.js("document.querySelector('.open-panel').scrollTop = 1000").await?;
+    }
+    app.finish().await
+}
+
+#[tokio::test]
 async fn the_action_that_ends_a_panel_is_in_view_and_so_is_the_goal() -> Result {
     for size in [Size::new(1366, 768), Size::new(1280, 585), Size::PHONE] {
         for (query, has_goal) in

@@ -9,6 +9,7 @@ use crate::effects::dropped::DroppedFile;
 use model::action::{Action, Export, Run};
 use model::i18n::keys;
 use model::view_model::menu::script::{OutputVm, ScriptPanelVm};
+use web_sys::Element;
 use yew::prelude::*;
 
 /// Renders the script panel. `files` receives the files that the user picks.
@@ -33,6 +34,7 @@ pub(crate) fn panel(props: &Props<ScriptPanelVm>, files: &Callback<Vec<DroppedFi
             { props.panel_header(props.text(keys::SCRIPT_TITLE)) }
             // Below the text, the problem could be out of view.
             if let Some(problem) = &vm.problem {
+                <RevealProblem text={problem.clone()} />
                 <div class="problem" role="alert" data-name="problem">
                     <p>{ with_languages(props.locale, problem) }</p>
                     <ol class="problem-lines">{ for vm.lines.iter().map(|line| html! {
@@ -59,12 +61,36 @@ pub(crate) fn panel(props: &Props<ScriptPanelVm>, files: &Callback<Vec<DroppedFi
     with_focus("script-dialog", area, panel)
 }
 
+#[derive(Properties, PartialEq)]
+struct ProblemProps {
+    text: String,
+}
+
+/// Scrolls the panel to its top for a new problem, because the button for files is at its bottom.
+#[component]
+fn RevealProblem(props: &ProblemProps) -> Html {
+    let marker = use_node_ref();
+    use_effect_with(props.text.clone(), {
+        let marker = marker.clone();
+        move |_| {
+            let panel = marker.cast::<Element>().and_then(|it| it.closest(".open-panel").ok()?);
+            if let Some(panel) = panel {
+                panel.set_scroll_top(0);
+            }
+        }
+    });
+    html! { <span ref={marker} hidden=true></span> }
+}
+
 /// Renders the most recent command of a script with its actual and expected output.
 pub(crate) fn output(props: &Props<OutputVm>) -> Html {
     let vm = &*props.vm;
     html! {
         <section class="script-output" aria-label={props.text(keys::SCRIPT_OUTPUT)}>
             <h2>{ props.text(keys::SCRIPT_OUTPUT) }{ " " }<span class="place">{ vm.location.clone() }</span></h2>
+            if let Some((is_good, text)) = &vm.verdict {
+                <p class={if *is_good { "verdict good" } else { "verdict bad" }} data-name="final-verdict">{ text }</p>
+            }
             if vm.command.is_empty() {
                 <p class="note">{ props.text(keys::SCRIPT_WAITING) }</p>
             }

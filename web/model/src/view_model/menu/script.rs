@@ -30,6 +30,8 @@ pub struct OutputVm {
     pub actual: Option<String>,
     /// The output that the etcd test script expects, if it differs from `actual`.
     pub expected: Option<String>,
+    /// At the end of an etcd test script, whether all outputs have matched, with a text.
+    pub verdict: Option<(bool, String)>,
 }
 
 /// The panel in which the user edits and opens a script.
@@ -95,6 +97,10 @@ fn etcd_output(scene: Scene, timeline: &Timeline) -> Option<OutputVm> {
     output.location = scene.fill(keys::SCRIPT_LINE, args![line = command.line]);
     output.command = command.text.to_string();
     output.caption = command.caption.to_string();
+    output.verdict = interaction.is_finished().then(|| match interaction.differences() {
+        0 => (true, scene.text(keys::SCRIPT_ALL_MATCH)),
+        count => (false, scene.fill(keys::SCRIPT_SOME_DIFFER, args![count])),
+    });
     Some(output)
 }
 
@@ -280,6 +286,19 @@ mod tests {
             store.reduce(Time::Seek(position));
             let shown = output(store.scene()).expect("a script is played");
             assert_eq!((shown.command, shown.actual), (command, result));
+        }
+    }
+
+    #[test]
+    fn the_end_of_an_etcd_script_says_whether_every_output_has_matched() {
+        let script = include_str!("../../../../../sim/tests/testdata/election.txt");
+        let changed = script.replacen("became leader", "became follower", 1);
+        for (text, has_matched) in [(script, true), (&changed, false)] {
+            let mut store = Store::fresh();
+            store.open_script_text(text);
+            assert_eq!(output(store.scene()).unwrap().verdict, None);
+            while store.run.timeline.step() {}
+            assert_eq!(output(store.scene()).unwrap().verdict.unwrap().0, has_matched);
         }
     }
 
