@@ -1,6 +1,7 @@
 //! Learn: lessons, challenges, scenarios by topic, and saved runs.
 pub mod lesson;
 pub mod predict;
+mod saved_run;
 pub mod search;
 pub mod thumbnail;
 
@@ -8,21 +9,15 @@ use crate::action::Deletion;
 use crate::i18n::{self, Key, args, keys};
 use crate::store::base::catalogue;
 use crate::store::base::catalogue::{CHALLENGES, CatalogueEntry, LESSONS};
-use crate::store::base::notice;
-use crate::store::base::scenarios::is_built_in_scenario;
 use crate::store::run::setup::Source;
-use crate::store::storage::saved_run::{SavedRun, SavedText};
+use crate::store::storage::saved_run::SavedRun;
 use crate::store::study::part::Part;
 use crate::store::study::{StudyState, path};
-use crate::tenths::Tenths;
 use crate::view_model::Scene;
 use crate::view_model::lecture::saved::SavedLectureVm;
-use crate::view_model::page::header;
 use ::predict::Kinds;
 use activity::path::{Lecture, PathStep};
-
-/// The number of a typed script's lines that the list of saved work shows.
-const EXCERPT_LINES: usize = 3;
+pub use saved_run::saved_run;
 
 /// The title of each topic, with the ids of its scenarios.
 static TOPICS: [(Key, &[&str]); 11] = [
@@ -174,15 +169,6 @@ impl LibraryVm {
     }
 }
 
-/// Minutes in an hour.
-const MINUTES_PER_HOUR: u64 = 60;
-/// Minutes in a day.
-const MINUTES_PER_DAY: u64 = 24 * MINUTES_PER_HOUR;
-/// Ages from this many minutes on are shown in days.
-const DAYS_FROM_MINUTES: u64 = 2 * MINUTES_PER_DAY;
-/// The size from which a saved run's size is shown.
-const LARGE_RUN_MEGABYTES: f64 = 0.1;
-
 /// Returns the name of the path to continue, and its next step. Among the unfinished paths it
 /// prefers the one being followed, then one that was started, then the first. If all are finished,
 /// it returns the first path and its first step.
@@ -202,54 +188,6 @@ pub(crate) fn next_lesson(study: &StudyState) -> (&'static str, Option<PathStep>
         let first = path::names().next().unwrap_or("");
         (first, catalogue::path_steps(first).unwrap_or_default().into_iter().next())
     })
-}
-
-/// Builds the list item for a saved run.
-pub fn saved_run(scene: Scene, study: &StudyState, run: &SavedRun) -> RunVm {
-    let (saved, script) = (SavedText::parse(&run.text), run.typed_script());
-    let value = |name| saved.as_ref().and_then(|saved| saved.value(name));
-    let source = match value("source") {
-        Some(id) if is_built_in_scenario(id) => Source::BuiltIn(id.to_owned()),
-        _ => Source::Custom(String::new()),
-    };
-    let nodes = value("nodes").and_then(|nodes| nodes.parse().ok());
-    let is_confirming = study.unconfirmed_deletion == Some(Deletion::Run(run.name.clone()));
-    let delete_key =
-        if is_confirming { keys::LIBRARY_DELETE_RUN_SURE } else { keys::LIBRARY_DELETE_RUN };
-    RunVm {
-        name: run.name.clone(),
-        title: match saved.as_ref().and_then(SavedText::practice) {
-            Some(link) => scene.fill(keys::PRACTICE_SAVED, args![seed = link.seed]),
-            None if script.is_some() => scene.text(keys::LIBRARY_TYPED_SCRIPT),
-            None => header::run_name(scene.locale, &source, nodes.unwrap_or(0)),
-        },
-        note: run_note(scene, run),
-        delete_label: scene.text(delete_key),
-        // Runs saved by the first release have no thumbnail.
-        thumbnail: thumbnail::parse(value("picture").unwrap_or("o o o")),
-        excerpt: script.map(|script| {
-            let lines = script.lines().filter(|line| !line.trim().is_empty());
-            Vec::from_iter(lines.take(EXCERPT_LINES).map(notice::excerpt)).join("\n")
-        }),
-    }
-}
-
-/// Returns the age of a saved run, and its size if deleting it would make much room.
-fn run_note(scene: Scene, run: &SavedRun) -> String {
-    let age = run.age_minutes.map(|minutes| match minutes {
-        0 => (keys::LIBRARY_JUST_NOW, 0),
-        1..MINUTES_PER_HOUR => (keys::LIBRARY_MINUTES_AGO, minutes),
-        MINUTES_PER_HOUR..DAYS_FROM_MINUTES => {
-            (keys::LIBRARY_HOURS_AGO, minutes / MINUTES_PER_HOUR)
-        }
-        _ => (keys::LIBRARY_DAYS_AGO, minutes / MINUTES_PER_DAY),
-    });
-    let age = age.map_or_else(String::new, |(key, count)| scene.fill(key, args![count]));
-    let megabytes = run.text.len() as f64 / f64::from(1 << 20);
-    if megabytes < LARGE_RUN_MEGABYTES {
-        return age;
-    }
-    scene.fill(keys::LIBRARY_RUN_SIZE, args![age, size = Tenths(megabytes)])
 }
 
 /// Builds the library.

@@ -247,7 +247,7 @@ impl<'a> SavedText<'a> {
     }
 
     /// Returns the script, pinned to the simulator version that recorded it.
-    pub(in crate::store) fn script(&self) -> String {
+    pub(crate) fn script(&self) -> String {
         script::pin_to_version(self.script, self.version())
     }
 
