@@ -8,6 +8,7 @@ use crate::marks::canvas::Canvas;
 use crate::marks::mark::{Group, Role, Shape, Text, ink};
 use crate::marks::symbol::Symbol;
 use font::Font;
+use sorting::SortWithKey;
 
 /// The space between a name and the cells or the name beside it.
 const NAME_GAP: i32 = 8;
@@ -18,7 +19,10 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
         draw_slice(canvas, placed, slice, row, *top);
     }
     if let Some(rows) = &placed.rows.carets {
-        for caret in &variables.carets {
+        // From the left, because a label can only give way to the right.
+        let mut carets = Vec::from_iter(&variables.carets);
+        carets.sort_with_key(|caret| caret.index);
+        for caret in carets {
             draw_caret(canvas, placed, caret, rows);
         }
     }
@@ -70,7 +74,8 @@ fn draw_caret(canvas: &mut Canvas, placed: Placed, caret: &Caret, rows: &CaretRo
     let beside = |label| canvas.nearest_free(label, placed.layout.words.gutter);
     let stands_apart = |label: &Text| !canvas.is_taken(label.area.grown(NAME_GAP, 0));
     let label = canvas.first_free(labels.clone().filter(stands_apart));
-    let label = label.or_else(|| labels.clone().find_map(beside));
+    let label =
+        label.or_else(|| labels.filter_map(beside).min_by_key(|it| (it.area.centre().x - x).abs()));
     canvas.add(match label {
         Some(label) if caret.is_new => group.lit_text(label),
         Some(label) => group.text(ink::STRONG, label),
