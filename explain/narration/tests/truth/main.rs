@@ -103,7 +103,7 @@ fn runs_without_the_no_op_have_no_false_sentence_and_no_missing_event() {
 #[test]
 fn runs_with_steady_writes_have_no_false_sentence_and_no_missing_event() {
     // In run 34, hundreds of requests end before the first of them is committed.
-    let audit = Audit::of_sweep(sweep::seeds(RUNS / 4).chain([34]), |audit, seed| {
+    let audit = Audit::of_sweep(sweep::seeds(RUNS / 4).chain([34, 107]), |audit, seed| {
         // The odd seeds have asynchronous writes, which exclude etcd's server.
         let hosts = if seed % 2 == 1 { Hosts::WithGroupCommit } else { Hosts::Random };
         let (cluster, inputs) =

@@ -75,7 +75,10 @@ impl RequestEntries {
                         && let Some(entry) = removed_entry(&events[at..], *last)
                             .or_else(|| lab.entries(*node, *last..=*last).pop())
                     {
-                        self.0.push((request, (entry.index, entry.term)));
+                        // A leader that loses its term in a crash can use an ID a second time.
+                        let id = (entry.index, entry.term);
+                        self.0.retain(|(_, earlier)| *earlier != id);
+                        self.0.push((request, id));
                     }
                 }
                 _ => {}
