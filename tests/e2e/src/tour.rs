@@ -2,7 +2,7 @@
 //! performs them to take the screenshots of that page.
 
 use crate::{Error, Page, Result};
-use Step::{Ask, Back, Click, Finish, Forward, InLane, Keys, Screenshot, Select, Shows};
+use Step::{Ask, Back, Click, Finish, Forward, InLane, Keys, Screenshot, Select, ShowLogs, Shows};
 
 /// One instruction of the tour, or one claim about what the reader sees.
 #[derive(Clone, Copy, Debug)]
@@ -12,6 +12,8 @@ pub enum Step {
     Click(&'static str, &'static str),
     /// Clicks the node with this ID in the diagram.
     Select(u32),
+    /// Chooses Logs in the switch for the diagram.
+    ShowLogs,
     /// Clicks the label of a value in the diagram, which is named as in its `data-why`.
     Ask(&'static str),
     /// Presses keys, as [`Page::keys`] does.
@@ -113,6 +115,7 @@ pub const STEPS: &[Step] = &[
     // Ask why
     Ask("1 Next(3)"),
     Shows(WHY, "Why is Next 3?"),
+    Click("why-chain", "Causes and code"),
     Shows(WHY, "self.next = max(next, self.matched + 1);"),
     Shows(WHY, "All links are restored"),
     Shows("[data-name=why-next]", "0.467"),
@@ -145,9 +148,10 @@ pub const STEPS: &[Step] = &[
     Click("start-crash", "Crash the leader"),
     Finish,
     Shows(OUTCOME, "x=1 was lost with n1"),
-    InLane(1, &["Down", "on disk 1–6"]),
+    InLane(1, &["Down", "Storage none", "WAL 1–6"]),
     InLane(2, &["Leader", "term 5"]),
     Screenshot("tour-crash", ".sheet"),
+    ShowLogs,
     Keys("ArrowLeft"),
     ONE_STEP,
     Shows(OUTCOME, "x=1 was lost with n1"),
@@ -240,6 +244,7 @@ impl Step {
                 choose(page, name, &index).await.map(drop)
             }
             Select(node) => page.click(&format!("[data-node='{node}']")).await,
+            ShowLogs => page.click("[data-name=diagram] > button").await,
             Ask(value) => page.click(&format!("[data-why='{value}'] text")).await,
             Keys(keys) => page.keys(keys).await,
             Forward(headline) => press_until(page, "ArrowRight", headline).await,
