@@ -305,6 +305,9 @@ impl Store {
             self.selection.menu = None;
         }
         self.route(action);
+        if self.run.user.demonstrations.is_watched {
+            self.run.user.demonstrations.is_watched = self.offers().page.is_demonstrating;
+        }
         self.settle();
         self.lecture_actions().refresh();
         if before != Some(self.drawn_status()) {

@@ -98,9 +98,7 @@ impl Store {
     }
 
     fn open_tab(&mut self, tab: Tab) {
-        if self.offers().page.is_demonstrating {
-            self.run.user.demonstrations.end();
-        }
+        self.run.user.demonstrations.is_watched = false;
         self.view.prefs.tabs.choose(tab);
         self.run.panels.history_anchor = None;
         if tab == Tab::Network {

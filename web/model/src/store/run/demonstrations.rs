@@ -10,6 +10,8 @@ use crate::store::run::undo::placed::PlacedInputs;
 pub struct Demonstrations {
     /// The start page's action that was played last.
     pub(super) start_action: Option<PlayedStartAction>,
+    /// Whether that action has the page to itself. Once it has lost it, it does not get it back.
+    pub(in crate::store) is_watched: bool,
     /// The result of the last *Cause a rejection* command.
     pub(super) caused_rejection: Option<CausedRejection>,
     /// The result of the last *Cause a split vote* command.
@@ -36,6 +38,7 @@ impl Demonstrations {
         if let Some(PlayedStartAction { action, start, end }) = self.start_action {
             lines.variant("demonstration", Some(action));
             lines.numbers("demonstration-steps", &[start as u64, end as u64]);
+            lines.flag("demonstration-watched", self.is_watched);
         }
         if let Some(caused) = &self.caused_rejection {
             caused.write(lines);
@@ -58,6 +61,7 @@ impl Demonstrations {
         };
         Demonstrations {
             start_action,
+            is_watched: lines.flag("demonstration-watched"),
             caused_rejection: CausedRejection::read(lines),
             caused_split_vote: CausedSplitVote::read(lines),
             prepared_writes: PlacedInputs::read("prepared", lines),

@@ -37,7 +37,7 @@ pub(in crate::store) fn current_mode<'a>(
         options,
         is_simulated: run.lab().is_interactive(),
         has_tall_timeline: view.presentation.tall_timeline,
-        is_demonstrating: run.demonstration().is_some() && is_only_watching(run, selection, view),
+        is_demonstrating: is_watching_demonstration(run, selection, view),
         goal_panels: PanelSet::of(tools.filter_map(|tool| tool.panel())),
     }
 }
@@ -73,14 +73,15 @@ fn is_at_start(run: &RunState, selection: &Selection, study: &StudyState) -> boo
     is_untouched && (is_default || run.is_start_run()) && study.own_slide.is_none()
 }
 
-fn is_only_watching(run: &RunState, selection: &Selection, view: &ViewState) -> bool {
+fn is_watching_demonstration(run: &RunState, selection: &Selection, view: &ViewState) -> bool {
+    let is_shown = run.user.demonstrations.is_watched && run.demonstration().is_some();
     let has_selected = selection.is_user_selected || selection.message.is_some();
     let has_opened = view.panel.is_some()
         || view.presentation.tall_timeline
         || selection.source.is_open
         || run.panels.why.is_some()
         || run.panels.defined.is_some();
-    !has_selected && !has_opened
+    is_shown && !has_selected && !has_opened
 }
 
 fn slide(run: &RunState, study: &StudyState, lectures: &Lectures) -> Option<Slide> {

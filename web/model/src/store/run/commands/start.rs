@@ -132,8 +132,9 @@ impl Commands<'_> {
         let end =
             self.player.play_guided(focus, self.player.run.position() + rehearsal.inputs.len());
         let start = self.player.run.setup.notes.inputs.len();
-        self.player.run.user.demonstrations.start_action =
-            Some(PlayedStartAction { action, start, end });
+        let demonstrations = &mut self.player.run.user.demonstrations;
+        demonstrations.start_action = Some(PlayedStartAction { action, start, end });
+        demonstrations.is_watched = true;
         self.player.hold_for_definition();
     }
 }

@@ -112,6 +112,8 @@ fn the_demonstration_of_a_write_follows_the_ready_loop_in_one_picture() {
         n2 learns that x=1 is committed. []
     "#]].assert_eq(&told);
     assert!(store.screen().shows_tabs());
+    store.complete(Time::Seek(store.position() - 5));
+    assert!(store.screen().shows_tabs(), "a step back does not take the tabs away again");
 }
 
 #[test]
