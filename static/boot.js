@@ -1,5 +1,5 @@
 // Starts the page. Query parameters are passed on as options, so that the page can report unknown ones.
-import { BASE, cacheLater, keepKeys, load, poster, trouble } from './load.js';
+import { BASE, cacheLater, keepKeys, lessonTitle, load, poster, trouble } from './load.js';
 
 const app = document.getElementById('app');
 const query = Object.fromEntries(new URLSearchParams(location.search));
@@ -31,11 +31,9 @@ const line = (text, role) => {
   return made;
 };
 
-/** Puts the title of a built-in lesson above the poster. The app then finds the lesson's text in the cache. */
+/** Puts the title of a built-in lesson above the poster. */
 const showTitle = async (box) => {
-  if (!/^\d\d-[a-z-]+$/.test(query.lesson ?? '')) return;
-  const response = await fetch(`${BASE}lessons/${query.lesson}/${chinese ? 'zh' : 'en'}.txt`);
-  const title = response.ok && /^# (.+)$/m.exec(await response.text())?.[1];
+  const title = query.lesson && await lessonTitle(query.lesson, chinese);
   if (title) box.prepend(element('h1', { textContent: title }));
 };
 
@@ -50,7 +48,7 @@ const showProgress = () => {
   progress.setAttribute('aria-hidden', 'true');
   box.append(progress, line(message, 'status'));
   app.replaceChildren(box);
-  showTitle(box).catch(() => {}); // The app reports a lesson that does not load.
+  showTitle(box).catch(() => {}); // `load` reports texts that do not arrive.
   return (share) => { if (share <= 1) progress.value = share; };
 };
 

@@ -45,6 +45,12 @@ const text = (name) => {
   return fetched;
 };
 
+/** The title of a built-in lesson, from the texts that the program needs anyway. */
+export const lessonTitle = async (id, chinese) => {
+  const key = `lesson_title.${id}\t`;
+  return JSON.parse(await text(localeFile(chinese))).find((entry) => entry.startsWith(key))?.slice(key.length);
+};
+
 /**
  * Loads the program and the texts that these options need, once for all elements on a page. `onProgress` gets the loaded share
  * of the program, from 0 to 1.

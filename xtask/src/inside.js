@@ -21,6 +21,7 @@ const load = async (options) => {
 };
 const cacheLater = () => {};
 const keepKeys = () => () => {};
+const lessonTitle = async () => undefined;
 const poster = () => null;
 const trouble = async (error) => ({ message: `Raftglass: ${error?.message ?? error}` });
 

@@ -24,7 +24,7 @@ const EMBEDDED_FILES: &str = include_str!("inside.js");
 
 /// The only import of `boot.js`.
 const IMPORT: &str =
-    "import { BASE, cacheLater, keepKeys, load, poster, trouble } from './load.js';\n";
+    "import { BASE, cacheLater, keepKeys, lessonTitle, load, poster, trouble } from './load.js';\n";
 
 /// The files that a downloaded figure contains.
 const OF_FIGURES: [&str; 3] = ["tokens.css", "figure.css", "figure-player.js"];

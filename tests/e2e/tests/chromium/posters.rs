@@ -75,6 +75,16 @@ async fn an_embed_without_a_poster_shows_its_title_while_the_module_loads() -> R
     page.close().await
 }
 
+#[tokio::test]
+async fn a_lesson_shows_its_title_and_no_advice_while_the_module_loads() -> Result {
+    let (site, page) = open_host_page().await?;
+    page.cdp("Fetch.enable", json!({ "patterns": [{ "urlPattern": "*.wasm" }] })).await?;
+    page.goto(&site.url("raftglass/?locale=en&lesson=07-when-logs-disagree")).await?;
+    page.wait_for_text(".boot h1", "When logs disagree").await?;
+    page.expect("document.body.innerText.includes('web server')", false).await?;
+    page.close().await
+}
+
 /// A function that describes each node of a poster: its name, role and colour, and the index and
 /// term of its last entry, if that is among the last ten indexes.
 const DESCRIBE_POSTER: &str = "async (app, file) => {
