@@ -27,16 +27,6 @@ const LONG_SUMMARIES: [&str; 4] = [
     "exam-wrong card 27",
 ];
 
-/// The goals that scroll in the app on a phone, because a goal's diagram keeps its height.
-const LONG_GOALS: [&str; 6] = [
-    "01-one-leader-one-log card 9",
-    "03-a-split-vote card 10",
-    "08-only-the-own-term card 16",
-    "12-restart-from-the-wal card 14",
-    "14-a-leader-that-is-cut-off card 10",
-    "26-how-many-may-fail card 9",
-];
-
 /// The cards that scroll in an embed on a phone, under two lanes of the etcd view.
 const LONG_EMBEDDED_CARDS: [&str; 1] = ["06-probe-replicate-inflights card 1"];
 
@@ -142,7 +132,7 @@ async fn check_cards(walk: usize, window: (Size, &str), locale: &str) -> Result 
     }
     let mut long_texts = BTreeSet::new();
     if window == crate::frames::window(Screen::Phone) {
-        long_texts.extend(LONG_SUMMARIES.into_iter().chain(LONG_GOALS));
+        long_texts.extend(LONG_SUMMARIES);
     } else if window.0 == PHONE_EMBED {
         long_texts.extend(LONG_SUMMARIES.into_iter().chain(LONG_EMBEDDED_CARDS));
     }

@@ -26,7 +26,7 @@ const LIMITS: [(&str, &str, usize, usize); 8] = [
     ("?scenario=figure-7&theme=projector&seed=1", "", 33, 200),
     ("?lesson=07&seed=1", "", 16, 160),
     ("?lesson=03&step=3&seed=1", "", 16, 160),
-    ("?scenario=figure-7&theme=projector&seed=1", "f", 19, 60),
+    ("?scenario=figure-7&theme=projector&seed=1", "f", 20, 60),
     ("?lesson=07&theme=projector&seed=1", "f", 7, 160),
 ];
 

@@ -23,9 +23,12 @@ async fn the_mistake_of_a_script_file_is_in_view() -> Result {
     let app = App::open(Size::new(1280, 585), "?nodes=3").await?;
     for mistake in ["crash 9", "crush 1"] {
         app.drop_files(&[("run.raft", &format!("cluster nodes=3\n{mistake}\n"))]).await?;
-        app.wait_for_text("problem", mistake).await?;
-        expect_in_view(&app.page, "[data-name=problem] > p").await?;
+        let has_text =
+            format!("document.querySelector('.script-text')?.value.includes({mistake:?})");
+        app.page.until(&has_text).await?;
         app.page.js("document.querySelector('.open-panel').scrollTop = 1000").await?;
+        app.click("open-script").await?;
+        expect_in_view(&app.page, "[data-name=problem] > p").await?;
     }
     app.finish().await
 }

@@ -29,6 +29,7 @@ async fn the_legend_switches_layers_in_the_app_a_presentation_an_embed_and_on_a_
         wait_until_drawn(&app, ".strip-word", false).await?;
         app.click("layer-progress").await?;
         wait_until_drawn(&app, ".strip-word", true).await?;
+        app.page.js(&format!("{FIND} find('[data-name=layer-progress]').focus();")).await?;
         app.keys("Space").await?;
         wait_until_drawn(&app, ".strip-word", false).await?;
         // axe copies the styles of a shadow root, which the embed's policy forbids.

@@ -108,6 +108,9 @@ async fn an_embed_a_presentation_and_a_phone_have_both_switches_and_the_chart() 
             app.click("more").await?;
         }
         choose(&app, "load", "10/s").await?;
+        if address.contains("present") {
+            app.click("toggle-chart").await?;
+        }
         find(&app, ".chart__dot").await?;
         if size.touch {
             app.click("more").await?;
