@@ -75,7 +75,7 @@ impl RequestEntries {
                         && let Some(entry) = removed_entry(&events[at..], *last)
                             .or_else(|| lab.entries(*node, *last..=*last).pop())
                     {
-                        // A leader that loses its term in a crash can use an ID a second time.
+                        // After a crash, a node can use the ID of a lost entry a second time.
                         let id = (entry.index, entry.term);
                         self.0.retain(|(_, earlier)| *earlier != id);
                         self.0.push((request, id));
