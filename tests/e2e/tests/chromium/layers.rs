@@ -11,6 +11,16 @@ async fn wait_until_drawn(app: &App, css: &str, is_drawn: bool) -> Result {
     app.page.until(&condition).await.map(drop)
 }
 
+/// The driver does not reach into the shadow root of an embed, so there a script clicks.
+async fn click(app: &App, name: &str) -> Result {
+    if app.page.count("raft-glass").await? == 0 {
+        return app.click(name).await;
+    }
+    let css = format!("[data-name={name}]");
+    wait_until_drawn(app, &css, true).await?;
+    app.page.js(&format!("{FIND} find({css:?}).click();")).await.map(drop)
+}
+
 #[tokio::test]
 async fn the_legend_switches_layers_in_the_app_a_presentation_an_embed_and_on_a_phone() -> Result {
     let app = App::open(Size::DESKTOP, "?").await?;
@@ -22,12 +32,12 @@ async fn the_legend_switches_layers_in_the_app_a_presentation_an_embed_and_on_a_
     ] {
         app.page.resize(size).await?;
         app.visit(&format!("{page}{RUN}")).await?;
-        app.click("legend-link").await?;
-        app.click("every-layer").await?;
+        click(&app, "legend-link").await?;
+        click(&app, "every-layer").await?;
         wait_until_drawn(&app, ".strip-word", true).await?;
-        app.click("only-subject").await?;
+        click(&app, "only-subject").await?;
         wait_until_drawn(&app, ".strip-word", false).await?;
-        app.click("layer-progress").await?;
+        click(&app, "layer-progress").await?;
         wait_until_drawn(&app, ".strip-word", true).await?;
         app.page.js(&format!("{FIND} find('[data-name=layer-progress]').focus();")).await?;
         app.keys("Space").await?;

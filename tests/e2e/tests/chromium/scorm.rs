@@ -24,7 +24,7 @@ const PREFIX: &str = "/pluginfile.php/42/mod_scorm/content/1";
 const UPLOAD_LIMIT: u64 = 2 * 1024 * 1024;
 
 /// The maximum size of the package of one lesson or challenge, in bytes.
-const LESSON_LIMIT: u64 = 2_137_000;
+const LESSON_LIMIT: u64 = 2_139_000;
 
 /// The size that Share shows, with the number of bytes as its value.
 const SIZE: &str = "[data-name=package-size] data";

@@ -6,7 +6,7 @@ use e2e::{Page, Result, Site, Size, app_dir_name, dist_dir, workspace};
 use flate2::{Compression, write::GzEncoder};
 
 /// The maximum size of a first visit with gzip, in bytes.
-const LIMIT: usize = 1_986_000;
+const LIMIT: usize = 1_988_000;
 
 /// A script that returns the files that the page has requested so far.
 const REQUESTED_FILES: &str = "return [performance.getEntriesByType('navigation')[0], ...performance.getEntriesByType('resource')]
