@@ -87,7 +87,7 @@ impl Interaction {
         self.failure.as_ref()
     }
 
-    /// Returns how many commands so far have had another output than the recorded one.
+    /// Returns the number of commands so far whose output differs from the recorded output.
     pub fn differences(&self) -> usize {
         self.differences
     }

@@ -19,7 +19,7 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
         draw_slice(canvas, placed, slice, row, *top);
     }
     if let Some(rows) = &placed.rows.carets {
-        // From the left, because a label can only give way to the right.
+        // From the left, because a label whose place is taken can only move to the right.
         let mut carets = Vec::from_iter(&variables.carets);
         carets.sort_with_key(|caret| caret.index);
         for caret in carets {
